@@ -44,7 +44,7 @@ impl Issue {
     }
 
     /// Sets the position to a span of the source.
-    pub fn at_span(self, span: Span) -> Self {
+    pub(crate) fn at_span(self, span: Span) -> Self {
         Self { position: Position::Span(span), ..self }
     }
 

@@ -10,14 +10,10 @@ crate::catalogue! {
         send_short = "Send", "发送";
         send_form = "Send a message…", "发送消息…";
         play_on = "Resume playback", "继续播放";
-        fault = "Inject a fault", "注入故障";
-        fault_short = "Fault", "故障";
         act = "Send a message or inject a fault", "发送消息或注入故障";
         what_to = "Actions", "操作";
         to_what = "Target", "操作对象";
         nothing = "No actions are available for this item right now.", "该对象当前没有可用的操作。";
-        faults = "Faults", "故障";
-        change = "Changes", "变更";
         close = "Close", "关闭";
         producer = "Producer", "生产者";
         topic = "Topic", "主题";

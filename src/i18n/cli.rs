@@ -111,7 +111,6 @@ crate::catalogue! {
         cannot_write_stdout(why: &str) = "cannot write to standard output: {why}", "无法写入标准输出：{why}";
         no_scenarios(directory: &str) = "no .scn files found in {directory}", "目录 {directory} 中没有 .scn 文件";
         mistakes(file: &str, count: usize) = "{file}: {count} ‹error|errors›", "{file}：{count} 处错误";
-        cut_short(file: &str, events: &str, at: &str, until: &str) = "{file}: the simulation reached its limit of {events} ‹event|events› at {at}, before the end of the run at {until}. Send fewer messages or end the run earlier (`run until TIME`)", "{file}：事件数达到上限（{events} 个），模拟于 {at} 停止，未能运行到 {until}。请减少消息数量，或提前结束运行（`run until TIME`）";
         heading_too_long(count: usize, most: usize, heading: &str) = "the first sentence of a lesson step is its heading; shorten it from {count} to at most {most} ‹character|characters›: {heading}", "讲解步骤的第一句话用作标题，请将其从 {count} 个字符缩短到 {most} 个以内：{heading}";
 
         // Progress

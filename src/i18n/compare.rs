@@ -33,13 +33,7 @@ crate::catalogue! {
         looking = "Simulating both runs to completion…", "正在计算两次运行的最终结果…";
         not_stored = "not stored yet", "尚未存储";
         before = "Previous run", "上一次运行";
-        tried = "Compare both runs", "对比两次运行";
-        takes_place = "This replaces run 2.", "此操作将替换“运行 2”。";
-        of_second = "This change applies to run 2, but only changes to run 1 can be compared. Close the comparison, or select the same item in run 1.", "此修改针对“运行 2”，但目前只能对比“运行 1”修改前后的结果。请关闭对比，或在“运行 1”中选择同一对象。";
         close_menu = "Close", "关闭";
-        both = "Compare with the fixed version", "与修复后的版本对比";
-        both_back = "Compare with the original version", "与修复前的版本对比";
-        with_before = "Compare with the previous run", "与上一次运行对比";
         own_text = "Untitled scenario", "未命名场景";
         one_of = "Select a run", "选择要显示的运行";
         choose = "Choose what to compare this run with", "选择要与本次运行对比的对象";

@@ -12,8 +12,6 @@ crate::catalogue! {
     DeploymentText;
     plain {
         broadcasting = "broadcasting", "广播消费";
-        same_client_id = "same client ID", "客户端 ID 相同";
-        mixed_strategies = "mixed strategies", "分配策略不一致";
         circle = "circle allocation", "环形分配";
         average = "average allocation", "平均分配";
         unallocated = "No consumer takes this queue, because the members of the consumer group compute their shares inconsistently.", "没有消费者认领该队列，因为消费组各成员计算出的分配结果不一致。";
@@ -109,19 +107,5 @@ impl Speaker<'_> {
             && self.world.clients.iter().any(|p| p.group() == group && p.classic().is_some());
         (is_concurrent && shared.names.listener_options(group).next_delay_level < 0)
             .then(|| DeploymentText(self.locale).skips_retries(self.group(group)))
-    }
-
-    /// Names what is unusual about a consumer group's deployment, for the diagram.
-    pub fn deployment(&self, group: GroupId) -> Option<&'static str> {
-        let (text, world) = (DeploymentText(self.locale), self.world);
-        let names = &world.shared.names;
-        let circle = || world.live_members(group).any(|c| names.strategy(c) == Strategy::Circle);
-        match () {
-            _ if names.group_broadcasts(group) => Some(text.broadcasting()),
-            _ if names.has_default_deployment() => None,
-            _ if world.same_client_id(group).is_some() => Some(text.same_client_id()),
-            _ if world.mixed_strategies(group).is_some() => Some(text.mixed_strategies()),
-            _ => circle().then(|| text.circle()),
-        }
     }
 }

@@ -90,7 +90,7 @@ pub fn instead(
 }
 
 /// Describes a guarantee violation, prefixed with its time.
-pub fn violation(speaker: &Speaker<'_>, violation: &Violation) -> String {
+pub(crate) fn violation(speaker: &Speaker<'_>, violation: &Violation) -> String {
     format!("{} {}", clock(violation.at_ms), broken(speaker, violation))
 }
 

@@ -23,7 +23,6 @@ crate::catalogue! {
         one_owner_title = "Two consumers process the same queue at once", "两个消费者同时消费一个队列";
         no_loss_title = "A message is lost", "消息丢失";
         no_duplicates_title = "A message is processed twice", "消息重复消费";
-        violated = "A guarantee is violated", "存在违反保证的情况";
         without_faults = "The scenario violates this guarantee even with no faults injected.", "无需添加任何故障，该场景本身就会违反此保证。";
         with_faults = "The search added the following lines. All of them are needed to reproduce the violation:", "该问题由以下新增语句共同导致，缺一不可：";
         not_proof = "The search tries only a sample of the possible faults, so a violation may still exist.", "本次搜索只覆盖了部分故障组合，因此仍可能存在违反保证的情况。";

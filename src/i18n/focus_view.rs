@@ -6,13 +6,9 @@ crate::catalogue! {
     plain {
         picture = "Diagram of producers, queues, consumers and processed messages. A list with the same information follows.", "拓扑图，包含生产者、队列、消费者和处理结果。下方列表提供相同的信息。";
         producer = "Producer", "生产者";
-        producer_note = "sends messages", "发送消息";
         queue = "Queue", "队列";
         queues = "Queues", "队列";
-        queue_note = "in order of arrival", "按到达顺序存储";
         consumer = "Consumer", "消费者";
-        consumer_note = "processes messages", "处理消息";
-        processed_note = "in order of completion", "按完成顺序排列";
         empty = "empty", "空";
         up_to_date = "up to date", "无堆积";
         slot_deleted = "deleted", "已删除";
@@ -39,9 +35,6 @@ crate::catalogue! {
         proxy_hash = "proxy's hash", "Proxy 哈希";
         lock_expired = "expired", "已过期";
         ack_rejected = "Ack rejected", "确认被拒绝";
-        discarded = "Discarded", "结果被丢弃";
-        queue_released = "queue given up", "队列已放弃";
-        released = "given up", "已放弃";
         next_receive = "Next receive", "下次 receive";
         expires_before = "expires in ", "";
         expires_after = "", " 后过期";
@@ -56,7 +49,6 @@ crate::catalogue! {
         receive_call = "Receive call", "receive 调用";
         nothing_yet = "nothing yet", "尚无消息";
         no_messages = "no messages", "返回为空";
-        gap = "missing", "缺失";
         time_left = "left", "后到期";
         timer_wheel = "Timer wheel", "时间轮";
     }
@@ -80,7 +72,6 @@ crate::catalogue! {
         never_stored(label: &str) = "{label} missing: its send failed", "缺少 {label}：发送失败";
         never_processed(label: &str) = "{label} never processed", "{label} 未被处理";
         is_missing(label: &str) = "{label} missing", "缺少 {label}";
-        retry(number: u32) = "Retry {number}", "第 {number} 次重试";
         idle_before(label: &str) = "Waited for {label}", "等待 {label} 用时";
         about(name: &str, text: &str) = "{name}: {text}", "{name}：{text}";
         hash(queues: u32, index: u32) = "hash % {queues} = {index}", "hash % {queues} = {index}";
@@ -148,26 +139,13 @@ crate::catalogue! {
         goal_reached = "Goal reached.", "目标已达成。";
         goal_missed = "Goal not reached.", "目标未达成。";
         nothing_processed = "not processed", "未处理";
-        end = "End of the lesson", "本课结束";
         close = "Close", "关闭";
     }
     with {
-        following(number: &str, title: &str) = "Next: {number} {title}", "下一课：{number} {title}";
         goal(text: &str) = "Goal: {text}", "目标：{text}";
         wrong_because(chosen: &str, reason: &str) = "“{chosen}” is incorrect. {reason}", "“{chosen}”不正确。{reason}";
         wrong_answer(chosen: &str, right: &str) = "“{chosen}” is incorrect. The answer is “{right}”.", "“{chosen}”不正确。正确答案是“{right}”。";
     }
 }
 
-impl SceneText {
-    /// Formats a position in an order, counted from 1: `2nd`.
-    pub fn ordinal(self, number: usize) -> String {
-        let suffix = match (number % 10, number % 100) {
-            (_, 11..=13) | (0 | 4.., _) => "th",
-            (1, _) => "st",
-            (2, _) => "nd",
-            _ => "rd",
-        };
-        self.0.pick(format!("{number}{suffix}"), format!("第 {number}"))
-    }
-}
+impl SceneText {}

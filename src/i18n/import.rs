@@ -127,7 +127,6 @@ crate::catalogue! {
         placeholder(name: &str) = "The inputs do not give the placeholder `{name}` one value. Add the file that defines it for this application and its profile.", "输入中没有给出占位符 `{name}` 的唯一取值。请补充在该应用及其 profile 下定义它的文件。";
         no_group_name(name: &str) = "The consumer group's name is not given. The scenario calls it `{name}`.", "没有给出消费组名称，场景中称为 `{name}`。";
         no_topic_name(name: &str) = "The topic's name is not given. The scenario calls it `{name}`.", "没有给出主题名称，场景中称为 `{name}`。";
-        unusable(name: &str, value: &str) = "`{value}` is not a value of `{name}` that can be simulated, so the default applies.", "`{value}` 不是 `{name}` 可模拟的取值，因此使用默认值。";
         rows_missing(sum: i64, total: i64) = "The rows' lags add up to {sum}, but the total is {total}, so some rows are missing.", "各行堆积量之和为 {sum}，而总数为 {total}，说明缺少部分行。";
 
         replaced(entry: &str) = "{entry} is replaced by a later value, because the scenario can have only one.", "{entry} 已被后面的取值覆盖，因为场景中只能有一个取值。";

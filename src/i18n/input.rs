@@ -16,7 +16,6 @@ crate::catalogue! {
         warning = "warning", "警告";
         warnings = "Warnings", "警告";
         binary = "This is not a text file. Choose a scenario file (.scn)", "这不是文本文件。请选择场景文件（.scn）";
-        unreadable = "This file cannot be read as a scenario", "无法将此文件读取为场景";
         no_statements = "The scenario has no declarations or actions, so nothing runs. Start with a line such as `topic orders FIFO 4 queues`", "场景中没有任何声明或操作，没有可运行的内容。请先添加一条语句，例如 `topic orders FIFO 4 queues`";
         thread_max = "`consumeThreadMax` does not enlarge the thread pool. RocketMQ starts only `consumeThreadMin` threads (20 by default) and rejects a lower maximum", "`consumeThreadMax` 不会扩大线程池。RocketMQ 只启动 `consumeThreadMin` 个线程（默认 20 个），且不允许最大值低于该值";
         retry_minus_one = "Here `retry-max-times -1` selects the default limit, but in RocketMQ, `retryMaxTimes` -1 dead-letters every message without delivering it. Write `retry-max-times default`, or simulate RocketMQ's behaviour with `set retryMaxTimes -1`", "此处的 `retry-max-times -1` 表示使用默认上限；但在 RocketMQ 中，`retryMaxTimes` 为 -1 时，所有消息都不经投递直接进入死信队列。请改为 `retry-max-times default`，或用 `set retryMaxTimes -1` 模拟 RocketMQ 的行为";
@@ -40,7 +39,6 @@ crate::catalogue! {
         empty_range = "This time range is empty, because it ends before it starts. Swap the two times", "此时间范围为空：结束时间早于开始时间。请交换这两个时间";
         nothing_delivered = "This expectation passes only because none of the messages it refers to was delivered. Check that the sends succeed and that a consumer subscribes to them", "该预期之所以通过，只是因为相关消息均未投递。请检查发送是否成功，以及是否有消费者订阅了这些消息";
         no_ordered_messages = "This expectation passes only because the delivered messages have no message group, so no ordering applies. Assign message groups, for example with `over 10 groups`", "该预期之所以通过，只是因为已投递的消息均未设置消息组，没有顺序要求。请为它们指定消息组，例如 `over 10 groups`";
-        suspicious = "This line may not do what you intend", "这一行的效果可能与预期不符";
         unused_variation = "This variation tests no choice: no statement has its first text, or replacing it gives an error. Copy the first text from a statement, and check the second", "这条 `variation` 检验不了任何选项：没有语句包含第一段文本，或者替换后会出错。请从语句中复制第一段文本，并检查第二段";
         bars_in_question = "This `||` is read as the end of the question. Write each literal bar as `\\|`, and end the question with `||`", "这里的 `||` 被视为问题的结尾。普通的竖线请写成 `\\|`，并用 `||` 结束问题";
         orderly_with_grpc = "`orderly` is the listener of the 4.x client, so these gRPC consumers get their messages in no guaranteed order. Write `fifo`", "`orderly` 指 4.x 客户端的监听器，因此这些 gRPC 消费者收到的消息没有顺序保证。请改为 `fifo`";

@@ -4,7 +4,6 @@
 pub mod actions;
 pub mod cli;
 pub mod code;
-pub mod commit_log;
 pub mod compare;
 pub mod course;
 mod deployment;
@@ -84,14 +83,6 @@ impl Locale {
         }
     }
 
-    /// Returns the short label for the language button.
-    pub fn short(self) -> &'static str {
-        match self {
-            Self::En => "EN",
-            Self::Zh => "中文",
-        }
-    }
-
     /// Returns the language for a BCP 47 tag, defaulting to English.
     pub fn of_tag(tag: &str) -> Self {
         if tag.get(..2).is_some_and(|start| start.eq_ignore_ascii_case("zh")) {
@@ -125,6 +116,7 @@ macro_rules! catalogue {
         )* }
         $(around { $($(#[$around_meta:meta])* $around:ident = $around_en:expr, $around_zh:expr;)* })?
     ) => {
+        #[allow(unreachable_pub, reason = "some catalogues are private to their crate")]
         impl $catalogue {
             $(
                 #[doc = concat!("In English: `", $plain_en, "`.")]
@@ -161,6 +153,7 @@ macro_rules! catalogue {
     ($(#[$meta:meta])* $catalogue:ident; $($texts:tt)*) => {
         $(#[$meta])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[allow(unreachable_pub, reason = "some catalogues are private to their crate")]
         pub struct $catalogue(
             /// The language.
             pub $crate::Locale,

@@ -60,7 +60,7 @@ impl LimitsText {
     }
 
     /// Describes long polls above `popPollingSize`, with a remedy.
-    pub fn rejected_polls(self, polls: &RejectedPolls, world: &World) -> String {
+    pub(crate) fn rejected_polls(self, polls: &RejectedPolls, world: &World) -> String {
         let group = &world.shared.group(polls.group).name;
         let topic = &world.shared.names.topics[polls.topic.index()].name;
         let (count, size) = (number(i64::from(polls.polls)), number(polls.polling_size));
@@ -68,7 +68,7 @@ impl LimitsText {
     }
 
     /// Describes the limit that a refused command names; `None` for an unknown name.
-    pub fn capacity(self, limit: &str) -> Option<String> {
+    pub(crate) fn capacity(self, limit: &str) -> Option<String> {
         let capacity = Capacity::of_limit(limit)?;
         let count = number(capacity.max() as i64);
         Some(match capacity {

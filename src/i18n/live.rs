@@ -6,8 +6,6 @@ crate::catalogue! {
     plain {
         what_if = "What if?", "如果……？";
         what_if_hint = "Continue this run with your own actions", "从此刻起，用你自己的操作继续运行";
-        back_to_lesson = "Back to the lesson", "返回课程";
-        import = "Import", "导入";
         message_hint = "Select a message to make it fail or run slowly.", "选中消息，可让它失败或变慢。";
         message_hint_short = "Select a message to change it", "选中消息可更改";
         click_to_send = "click to send", "点击发送";
@@ -41,7 +39,6 @@ crate::catalogue! {
         nothing_processed = "nothing processed", "尚未处理";
     }
     with {
-        back_to_slide(number: usize) = "Back to slide {number}", "返回第 {number} 页";
         producer(name: &str) = "Producer {name}", "生产者 {name}";
         settings_of(name: &str) = "Settings of {name}", "{name} 的设置";
         skipped(time: &str) = "{time} skipped", "已跳过 {time}";
@@ -59,7 +56,6 @@ crate::catalogue! {
         traffic_stopped = "You turned the traffic off.", "你关闭了流量。";
         before = "Before", "更改前";
         route_pending = "Clients learn of it at their next route update.", "客户端下次更新路由后才会生效。";
-        unchanged = "So far, it has made no difference to what was processed.", "到目前为止，处理结果没有变化。";
         cause_unknown = "Lockstep cannot identify the cause from this run.", "无法从本次运行中确定原因。";
         too_long = "This run is too long to diagnose here. Results lists its causes.", "本次运行过长，无法在此诊断。请在“结果”中查看原因。";
         selector = "The producer chooses a queue for each message. A message group stays in one queue only while the selector uses its key and the list of queues stays the same. RocketMQ does not order messages across queues.", "生产者为每条消息重新选择队列。只有选择器按分区键选队列、且队列列表不变时，同一消息组才会留在同一个队列中。RocketMQ 不保证不同队列之间的顺序。";
@@ -114,7 +110,6 @@ crate::catalogue! {
         processed_from(queue: &str, client: &str, label: &str) = "{label} went to {queue}, and {client} has processed it.", "{label} 进了 {queue}，{client} 已处理完。";
         later(label: &str, time: &str) = "{label} finished {time} later than without this change.", "{label} 比更改前晚 {time} 完成。";
         sooner(label: &str, time: &str) = "{label} finished {time} sooner than without this change.", "{label} 比更改前早 {time} 完成。";
-        route_updated(producer: &str, count: u16) = "{producer} has updated its route, and now chooses from {count} ‹queue|queues›.", "{producer} 已更新路由，现在从 {count} 个队列中选择。";
         assigned(queue: &str, client: &str) = "A rebalance gave {queue} to {client}.", "重平衡将 {queue} 分配给了 {client}。";
         totals(processed: &str, waiting: &str) = "Messages processed so far: {processed}. Unfinished: {waiting}.", "已处理 {processed} 条消息，{waiting} 条尚未完成。";
         pair(first: &str, second: &str) = "{first} and {second}", "{first} 和 {second}";

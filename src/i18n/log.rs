@@ -20,7 +20,6 @@ crate::catalogue! {
         about_selected = "Selected item only", "仅显示所选对象";
         nothing = "No matching events.", "没有匹配的记录。";
         nothing_yet = "No events yet.", "暂无事件。";
-        follow = "Auto-scroll", "自动滚动";
     }
     with {
         lines(shown: &str, all: &str) = "{shown} of {all} lines", "{shown} / {all} 行";
@@ -151,7 +150,6 @@ crate::catalogue! {
         type_proxy = "the proxy", "Proxy 校验";
         type_remoting = "the proxy's remoting port", "Proxy 的 Remoting 端口校验";
         unspecified = "UNSPECIFIED", "UNSPECIFIED";
-        broker = "the broker", "Broker";
         half_an_hour = "30 minutes before the consumer starts", "消费者启动前 30 分钟";
         anybody = "any node", "任意节点";
     }
@@ -187,7 +185,6 @@ crate::catalogue! {
     plain {
         first_broker = "the broker", "Broker";
         all_brokers = "all brokers", "所有 Broker";
-        no_answer = "no response", "无响应";
     }
     with {
         create_topic(name: &str, queues: u16) = "topic {name} is created with {queues} ‹queue|queues›", "创建主题 {name}（{queues} 个队列）";

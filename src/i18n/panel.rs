@@ -5,25 +5,11 @@ crate::catalogue! {
     PanelText;
     plain {
         tabs = "Panel", "面板";
-        lesson = "Lesson", "课程";
         why = "Why", "原因";
         inspect = "Inspect", "详情";
         log = "Log", "日志";
         charts = "Charts", "图表";
         scenario = "Scenario", "场景";
-        minutes = "min", "分钟";
-        beats = "Lesson steps", "讲解步骤";
-        predict = "Predict the outcome", "预测结果";
-        let_it_run = "Continue", "继续运行";
-        from_the_beginning = "Replay", "重新播放";
-        go_there = "Jump to this time", "跳转到该时刻";
-        choose_hint = "Select an answer here or click it in the diagram.", "在此选择答案，或在拓扑图中点击相应对象。";
-        to = "to", "至";
-        right = "Correct.", "回答正确。";
-        passed = "Playback has moved past this question, so the diagram already shows the answer.", "播放进度已越过这道题，拓扑图中已显示答案。";
-        to_asked = "Go back to the question", "返回问题";
-        begin_again = "Start over", "重新开始";
-        play_to_see = "Resume playback to see whether your action achieves the goal.", "继续播放，看看你的操作能否达成目标。";
         see_why = "See why", "查看原因";
         answer_again = "Try again", "重新作答";
         goals = "Goals", "目标";
@@ -31,12 +17,9 @@ crate::catalogue! {
         goal_done = "achieved", "已达成";
         goal_open = "not achieved", "未达成";
         nothing_selected = "Select an item in the diagram or on the timeline.", "请在拓扑图或时间线中选择一个对象。";
-        select_hint = "Select a message, queue, consumer, producer or message group to see its state. Field names match those in RocketMQ.", "选择消息、队列、消费者、生产者或消息组，即可查看其状态。字段名与 RocketMQ 中的一致。";
         why_hint = "This panel explains why the selected item is in its current state.", "此面板会解释所选对象处于当前状态的原因。";
         asked_in = "Question source", "问题出处";
         watch = "Tip:", "观察重点：";
-        begin = "New here? Start the core course", "初次使用？从核心课程开始";
-        in_short = "Takeaway", "要点";
         based_on = "Based on", "参考资料";
         practice = "In practice", "实际应用";
         by_group = "Status by consumer group", "各消费组中的状态";
@@ -48,7 +31,6 @@ crate::catalogue! {
         next_lesson = "Next lesson", "下一课";
         own_text = "Custom scenario", "自定义场景";
         recent = "Recent events", "最近事件";
-        before_change = "before your edit", "修改前";
         change_nothing = "You edited this lesson's scenario, but the change does not affect any messages.", "你修改了本课的场景源码，但没有消息因此受到影响。";
         back_to_lesson = "Restore the original lesson", "恢复原始课程";
         change_text = "Edit the scenario", "编辑场景";
@@ -58,15 +40,11 @@ crate::catalogue! {
         after_question = "Hidden until you answer", "答题后显示";
     }
     with {
-        wrong(given: &str, right: &str) = "“{given}” is incorrect. The answer is “{right}”.", "“{given}”不正确，正确答案是“{right}”。";
-        asked_at(clock: &str) = "Question at {clock}", "提问时刻：{clock}";
         hint(number: usize, count: usize) = "Hint {number} of {count}", "提示 {number}/{count}";
-        beat(number: usize) = "Step {number}", "第 {number} 步";
         changed(title: &str) = "{title} (edited)", "{title}（已修改）";
         was(text: &str) = "Before your edit: {text}", "修改前：{text}";
         hand_parts(clock: &str) = "You performed a manual action at {clock}. Later lesson steps describe the original run.", "你在 {clock} 执行了手动操作。此后的讲解仍以原始场景为准，可能与实际运行不符。";
         change_parts(clock: &str) = "You edited this lesson's scenario, and the run diverges from the original at {clock}. Later lesson steps describe the original run.", "你修改了本课的场景源码，运行过程从 {clock} 起与原始场景不同。此后的讲解仍以原始场景为准。";
-        answer(number: usize) = "Answer {number}", "答案 {number}";
     }
 }
 
@@ -101,7 +79,6 @@ crate::catalogue! {
         fails = "failed", "未通过";
         open_state = "pending", "待定";
         was_so = "passed before your edit", "修改前通过";
-        too_long = "Automatic checking is off because this scenario takes too long to simulate", "此场景模拟耗时过长，编辑时不再自动校验预期结果";
     }
     with {
         place(line: u32, column: u32) = "Line {line}, column {column}", "第 {line} 行，第 {column} 列";
@@ -111,7 +88,6 @@ crate::catalogue! {
         hold(holding: usize, all: usize) = "{holding} of {all} passed", "{holding}/{all} 通过";
         hold_changed(holding: usize, all: usize, before: usize) = "{holding} of {all} passed; your edit broke {before}", "{holding}/{all} 通过，{before} 条在修改后不再通过";
         line(line: u32) = "line {line}", "第 {line} 行";
-        lines(count: usize) = "{count} ‹line|lines›", "{count} 行";
         of(index: usize, count: usize) = "{index} of {count}", "{index}/{count}";
     }
 }

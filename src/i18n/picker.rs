@@ -12,16 +12,12 @@ crate::catalogue! {
         playing = "playing", "播放中";
         begun = "started", "已开始";
         done = "done", "已完成";
-        repaired = "fixed", "修复后";
         make_new = "New scenario", "新建场景";
         new_hint = "Start from a small template that you can edit and run", "从简单模板开始，编辑并运行";
         edit = "Edit this scenario", "编辑当前场景";
         edit_hint = "Open the current scenario's source in the editor", "在编辑器中打开当前场景的源码";
     }
     with {
-        lesson_of(number: usize, count: usize) = "lesson {number} of {count}", "第 {number}/{count} 课";
-        run_of(time: &str) = "duration {time}", "时长 {time}";
-        beats(count: usize) = "{count} ‹step|steps›", "{count} 个步骤";
         done_of(done: usize, count: usize) = "{done} of {count}", "{done}/{count}";
         lessons_done(done: usize, count: usize) = "{done} of {count} ‹lesson|lessons› completed", "已完成 {done}/{count} 课";
         minutes(count: usize) = "{count} min", "{count} 分钟";

@@ -21,7 +21,6 @@ crate::catalogue! {
         solution = "Solution", "参考解法";
         fix = "Fixed run", "修复后的运行";
         takeaway = "Takeaway", "要点";
-        address = "Address", "访问地址";
         end = "End of the track", "学习路线已结束";
         on_screen = "On screen", "当前画面";
         no_notes = "This slide has no speaker notes.", "本页没有演讲者备注。";
@@ -33,7 +32,6 @@ crate::catalogue! {
     }
     with {
         step(number: usize) = "Step {number}", "步骤 {number}";
-        lesson_of(number: usize, count: usize) = "Lesson {number} of {count}", "第 {number}/{count} 课";
         pause(minutes: u32) = "{minutes}-minute break", "休息 {minutes} 分钟";
         switched(name: &str, value: &str) = "{name}: {value}", "{name}：{value}";
         then(title: &str) = "Up next: {title}", "接下来：{title}";

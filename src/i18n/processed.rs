@@ -7,24 +7,17 @@ crate::catalogue! {
         title = "Processed", "处理结果";
         title_hint = "Messages in the order in which the application finished them", "按应用处理完成的先后排列的消息";
         nothing = "nothing yet", "暂无消息";
-        overlap = "calls overlapped", "处理时间重叠";
-        repeated = "processed again", "重复处理";
-        deduplicated = "repeat ignored", "重复投递，已忽略";
         dead_lettered = "dead-lettered", "进入死信队列";
         missing = "not processed", "未被处理";
-        discarded = "result discarded", "处理结果被丢弃";
     }
     with {
         before(later: &str, earlier: &str) = "{later} before {earlier}", "{later} 先于 {earlier}";
-        overtook(earlier: &str) = "finished before {earlier}", "先于 {earlier} 处理完成";
-        out_of_order(count: usize) = "{count} out of order", "乱序 {count} 条";
         duplicates(count: usize) = "{count} ‹duplicate|duplicates›", "{count} 条重复";
         ignored(count: usize) = "{count} ‹repeat|repeats› ignored", "忽略 {count} 条重复";
         dead_letters(count: usize) = "{count} ‹dead letter|dead letters›", "{count} 条死信";
         missed(count: usize) = "{count} missing", "缺 {count} 条";
         waiting(count: usize) = "{count} unfinished", "未完成 {count} 条";
         earlier(count: usize) = "{count} earlier", "此前 {count} 条";
-        more_rows(count: usize) = "+{count} more", "另有 {count} 组";
         entry(name: &str, remarks: &str) = "{name} ({remarks})", "{name}（{remarks}）";
         row(name: &str, entries: &str) = "{name}: {entries}", "{name}：{entries}";
     }

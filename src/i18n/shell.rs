@@ -4,44 +4,30 @@ crate::catalogue! {
     /// Texts of the page shell.
     Shell;
     plain {
-        home = "Lockstep: open the lesson list", "Lockstep：打开课程列表";
-        scenario = "Scenario", "场景";
         guarantees = "Guarantees", "保证";
         order_kept = "Order preserved", "顺序正常";
         one_owner = "One owner per queue", "队列独占消费";
-        nothing_lost = "No message loss", "无消息丢失";
-        at_least_once = "At least once", "至少一次";
         stored_open = "Stored out of order", "存储乱序";
         order_open = "Order not guaranteed", "不保证顺序";
         owner_open = "Multiple owners possible", "不保证独占消费";
-        loss_open = "Loss possible", "可能丢消息";
         order_told = "Ordering: a message is not processed until all earlier messages in its message group have finished processing.", "顺序性：同一消息组内，前一条消息处理完成后，才会开始处理下一条。";
         owner_told = "One owner per queue: two consumers never process messages from the same queue at the same time.", "独占消费：同一队列的消息不会同时由两个消费者处理。";
         loss_told = "No message loss: every stored message is either consumed or moved to the dead-letter queue.", "消息不丢失：存储成功的消息都会被消费，或进入死信队列。";
         open_told = "The current configuration does not provide this guarantee, so a violation is not an error. See the list of guarantees for the reason.", "当前配置不提供这项保证，因此即使违反该保证也不算错误。具体原因见保证列表。";
-        all_guarantees = "All guarantees", "全部保证";
         until_now = "Evaluated from the start of the run to the current time.", "统计范围：从运行开始到当前时刻。";
         to_the_broker = "From producer to broker", "从生产者到 Broker";
         share = "Share", "分享";
         present = "Present", "演示";
-        present_hint = "Enter presentation mode: larger diagram, captions and playback controls (P)", "进入演示模式：放大拓扑图、字幕和播放控件（P）";
         leave_present = "Exit presentation mode (Esc)", "退出演示模式（Esc）";
-        more = "More", "更多";
         language = "Language", "语言";
-        to_dark = "Dark theme", "深色主题";
-        to_light = "Light theme", "浅色主题";
-        help = "Shortcuts and glossary", "快捷键与术语表";
         panel = "Panel", "面板";
         open_panel = "Open the panel", "打开面板";
         close_panel = "Close the panel", "关闭面板";
         beats = "Lesson steps", "讲解步骤";
-        stage = "Diagram", "拓扑图";
         timeline = "Timeline", "时间线";
         skip = "Skip to the diagram", "跳转到拓扑图";
         previous_beat = "Previous step", "上一步";
         next_beat = "Next", "下一步";
-        skip_question = "Skip the question", "跳过问题";
-        answer_it = "Answer", "回答问题";
         link_copied = "Link copied", "链接已复制";
         drag_panel = "Resize the panel: drag or use the arrow keys; double-click or press Home to reset", "调整面板宽度：拖动或使用方向键，双击或按 Home 重置";
         drag_timeline = "Resize the timeline: drag or use the arrow keys; double-click or press Home to reset", "调整时间线高度：拖动或使用方向键，双击或按 Home 重置";
@@ -55,16 +41,11 @@ crate::catalogue! {
     }
     with {
         failed_sends(count: &str) = "{count} ‹send|sends› failed", "{count} 次发送失败";
-        question_waits(question: &str) = "Question: {question}", "请回答：{question}";
-        group_turns(group: &str) = "Showing consumer group “{group}”.", "当前显示消费组 {group}。";
         no_lesson(id: &str) = "Lesson {id} was not found. Choose Course in the header to see all lessons.", "未找到课程 {id}。请点击页面顶部的“课程”查看全部课程。";
-        cut_short(events: &str) = "The run stopped at the limit of {events} ‹event|events›. To simulate a longer period, send fewer messages.", "事件数已达到上限（{events} 个），运行终止。如需模拟更长时间，请减少发送的消息数。";
         file_too_large(kilobytes: u32) = "Cannot open this file: scenario files are limited to {kilobytes} kB.", "无法打开文件：场景文件不能超过 {kilobytes} kB。";
-        hold(count: usize) = "{count} ‹guarantee|guarantees› met", "满足 {count} 项保证";
         order_broken(group: &str) = "Order broken: {group}", "{group} 顺序异常";
         owner_broken(queue: &str) = "{queue} has two owners", "{queue} 有两个持有者";
         lost(count: u32) = "{count} lost", "丢失 {count} 条";
-        once_again(count: u32) = "At least once, {count} ‹redelivery|redeliveries›", "至少一次，重投 {count} 次";
         order_kept_except(count: usize) = "In order, except {count} dead ‹letter|letters›", "顺序正常，{count} 条死信除外";
         waits(queue: &str) = "{queue} stalled", "{queue} 停滞";
         stand_still(count: usize) = "{count} ‹queue|queues› stalled", "{count} 个队列停滞";

@@ -2,9 +2,7 @@
 
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::pop::ActKind;
-use lockstep_view::stage::{
-    ConsumerKind, GroupView, HoldState, LaneView, Rule, StageView, StallCause,
-};
+use lockstep_view::stage::{ConsumerKind, GroupView, HoldState, LaneView, StallCause};
 
 use super::Locale;
 
@@ -12,7 +10,6 @@ crate::catalogue! {
     /// Texts of the stage.
     StageText;
     plain {
-        picture = "Diagram of producers, routing, queues, locks and consumers. A list with the same information follows.", "拓扑图，包含生产者、路由、队列、锁和消费者。下方列表提供相同的信息。";
         arrows = "Diagram: use the up and down arrow keys to select a queue, left and right to select a message", "拓扑图：按上下方向键选择队列，按左右方向键选择消息";
         as_list = "Diagram in list form", "拓扑图的列表视图";
         legend = "Legend", "图例";
@@ -20,7 +17,6 @@ crate::catalogue! {
         routing = "Routing", "路由";
         broker = "Broker", "Broker";
         lock = "Lock", "锁";
-        block = "Blocked", "阻塞";
         down = "down", "停机";
         read_only = "not a write queue", "不是写队列";
         write_only = "not a read queue", "不是读队列";
@@ -42,68 +38,45 @@ crate::catalogue! {
         not_held_back = "not blocked", "未阻塞";
         backing_off = "waiting for retry", "待重试";
         asking_again = "waiting to resend the request", "等待重发请求";
-        no_receive = "not polling", "未发起长轮询";
-        waits = "polling, ", "长轮询，";
-        receive_waits = "long polling, ", "长轮询中，";
         consumers = "Consumers", "消费者";
-        nothing_stored = "no messages yet", "暂无消息";
         retry_queue = "retry", "重试";
         handling = "running", "处理中";
         left_before = "", "剩 ";
         left_after = " left", "";
-        in_before = "in ", "";
-        in_after = "", " 后";
         suspended = "suspended", "已暂停";
         again_after = "", " 后重试";
         resumes = "resumes", "即将恢复";
         thread_pool = "Thread pool", "线程池";
         stopped = "aborted", "已中断";
-        renews = "renews in ", "续期 ";
-        trusts = "local lease ", "本地租约 ";
-        trusts_no_more = "local lease expired", "本地租约已过期";
         cut_off = "partitioned", "网络分区";
         hanging = "hung", "进程假死";
-        gone = "offline", "已下线";
-        idle = "idle, no new messages", "空闲，无新消息";
         idle_short = "idle", "空闲";
-        not_committed = "processed, awaiting COMMIT", "已处理，等待 COMMIT";
         not_committed_short = "not committed", "未提交";
         waits_lock_brief = "no lock", "无锁";
         no_thread_brief = "no thread", "无线程";
         leaving_brief = "releasing", "释放中";
         no_thread = "waiting for thread", "等待线程";
-        leaving = "releasing the queue", "正在释放队列";
         paused = "paused", "暂停拉取";
         still = "not running", "未运行";
-        no_queue = "unassigned", "未分配队列";
-        nobody = "none", "无";
-        one_thread_serial = "1 thread, serial", "单线程，串行";
-        one_thread_async = "1 thread, async", "单线程，异步";
         no_group = "no group", "无消息组";
         hash_ring_short = "consistent hash", "一致性哈希";
         round_robin = "round robin", "轮询";
         delay_levels = "Delay levels", "延迟级别";
-        next_due = "next due in ", "下一条 ";
-        put_back = "enqueued when due", "到期后入队";
         empty_topic = "empty", "空";
         dead_letters = "Dead letters", "死信";
         initialised = "initialized", "初始化";
         ready = "ready", "待消费";
         in_flight = "in flight", "消费中";
-        its_slot = "in flight (its position)", "消费中（原位置）";
         waiting_for_retry = "waiting for retry", "待重试";
         blocked = "blocked", "被阻塞";
         stored_word = "stored", "已存储";
         scheduled = "scheduled", "定时中";
         acknowledged = "acknowledged", "已确认";
         dead_letter = "dead letter", "死信";
-        send_refused = "send rejected", "发送被拒绝";
         passed_over = "skipped", "已跳过";
         left_behind = "skipped or failed", "已跳过或失败";
         next_to_read = "consumer offset", "消费位点";
-        next_to_write = "max offset", "最大位点";
         stands_still = "stalled", "停滞";
-        now = "now", "当前";
         lag_word = "lag", "堆积";
         owned_by_nobody = "not locked", "未加锁";
         owner_gone = "owner is offline", "持有者已下线";
@@ -113,28 +86,17 @@ crate::catalogue! {
         messages(count: &str) = "{count} ‹message|messages›, last 60 s", "最近 60 s：{count} 条消息";
         sent(count: &str) = "{count} sent", "已发 {count}";
         failed(count: &str) = "{count} failed", "失败 {count}";
-        lag(count: &str) = "lag {count}", "堆积 {count}";
-        cached(queue: &str, count: &str) = "{queue} · {count} cached", "{queue} · 缓存 {count}";
         cached_in_all(count: &str) = "{count} cached", "缓存 {count}";
-        unacknowledged_count(count: &str) = "{count} unacked", "未确认 {count}";
         attempt(number: u32) = "attempt {number}", "第 {number} 次尝试";
         joined(first: &str, second: &str) = "{first} · {second}", "{first} · {second}";
         held_back_by(label: &str, clock: &str) = "blocked until {label} is acknowledged or becomes visible again at {clock}", "队列阻塞，需等待 {label} 被确认，或等它于 {clock} 重新可见";
         first_stored(offset: &str) = "min offset {offset}", "最小位点 {offset}";
         reset_waits(offset: &str) = "reset to offset {offset} takes effect on the next pull or POP", "位点将在下一次拉取或 POP 时重置为 {offset}";
         other_at(group: char, offset: &str) = "consumer group {group} at offset {offset}", "消费组 {group} 的位点为 {offset}";
-        other_reads(group: char, name: &str) = "{group}: consumer offset of {name}", "{group}：{name} 的消费位点";
         of_group(name: &str) = "status for {name}", "{name} 的状态";
         invisible_until(clock: &str) = "invisible until {clock}", "{clock} 之前不可见";
-        polls(count: u32) = "long polls: {count}", "长轮询 {count}";
         reset(offset: &str) = "reset to {offset}", "重置为 {offset}";
-        again(label: &str) = "retry {label}", "重试 {label}";
         stopped_at(percent: u32) = "aborted at {percent}%", "中断于 {percent}%";
-        lock_refused(client: &str) = "{client} denied", "{client} 被拒绝";
-        to_come(count: &str) = "{count} to send", "待发 {count} 条";
-        threads_serial(count: usize) = "{count} ‹thread|threads›, serial", "{count} 线程，串行";
-        threads_async(count: usize) = "{count} ‹thread|threads›, async", "{count} 线程，异步";
-        fixed(queue: &str) = "always queue {queue}", "固定队列 {queue}";
         on_time(count: &str) = "{count} scheduled", "定时中 {count}";
         half(count: u32) = "{count} half ‹message|messages›", "半消息 {count}";
         stored(count: &str) = "{count} stored", "已存 {count}";
@@ -169,11 +131,6 @@ impl StageText {
         }
     }
 
-    /// Returns the width of the consumers' heading, in CSS pixels.
-    pub fn consumers_w(self) -> f64 {
-        self.0.pick(84.0, 52.0)
-    }
-
     /// Returns the label of a client type.
     pub fn kind(self, kind: ConsumerKind) -> &'static str {
         match kind {
@@ -184,7 +141,7 @@ impl StageText {
     }
 
     /// Returns the label of a consumer's pending request to its proxy.
-    pub fn acting(self, act: ActKind) -> &'static str {
+    pub(crate) fn acting(self, act: ActKind) -> &'static str {
         match act {
             ActKind::Ack => self.acking(),
             ActKind::Change => self.changing(),
@@ -232,24 +189,6 @@ impl StageText {
         }
     }
 
-    /// Returns the routing heading: the queue selection rule of the first port.
-    pub fn rule(self, view: &StageView) -> String {
-        match view.ports.first().map(|port| port.rule) {
-            Some(Rule::Remainder { n, .. }) => self.hash_mod(n),
-            Some(Rule::Consistent { n, .. }) => self.hash_ring(n),
-            Some(Rule::RoundRobin) => self.round_robin().to_owned(),
-            _ => String::new(),
-        }
-    }
-
-    /// Returns a shorter form of [`Self::rule`] for narrow layouts.
-    pub fn short_rule(self, view: &StageView) -> String {
-        match view.ports.first().map(|port| port.rule) {
-            Some(Rule::Consistent { .. }) => self.hash_ring_short().to_owned(),
-            _ => self.rule(view),
-        }
-    }
-
     /// Describes why a queue is stalled.
     pub fn stands(self, stands: &StallCause) -> String {
         match stands {
@@ -262,14 +201,6 @@ impl StageText {
         }
     }
 
-    /// Returns the lines of the empty dead-letter tray when retries are unlimited.
-    pub fn tray_unlimited(self) -> [&'static str; 3] {
-        self.0.pick(
-            ["Empty: an orderly", "consumer retries", "indefinitely."],
-            ["暂无死信：顺序", "消费者会无限重试。", ""],
-        )
-    }
-
     /// Describes the dead letters of other groups: the first group, and the number of further
     /// groups.
     pub fn tray_elsewhere(self, group: &str, count: u32, more: usize) -> String {
@@ -278,10 +209,5 @@ impl StageText {
             0 => first,
             more => format!("{first}, +{more}"),
         }
-    }
-
-    /// Returns the lines of the empty dead-letter tray.
-    pub fn tray_empty(self) -> [&'static str; 3] {
-        self.0.pick(["Empty.", "", ""], ["暂无死信。", "", ""])
     }
 }

@@ -14,7 +14,6 @@ crate::catalogue! {
     plain {
         symptom = "Symptom", "现象";
         cause = "Cause", "原因";
-        title_lost = "Messages are lost", "消息丢失";
     }
     with {
         title_blocked(queue: &str, msg: &str) = "{queue} is blocked by {msg}", "{queue} 被 {msg} 阻塞";
@@ -170,7 +169,7 @@ impl Speaker<'_> {
     }
 
     /// Describes the symptoms of the message behind an explanation whose causes are known.
-    pub fn symptom_notes(&self, run: &Run<'_>, explanation: &Explanation) -> Vec<String> {
+    pub(crate) fn symptom_notes(&self, run: &Run<'_>, explanation: &Explanation) -> Vec<String> {
         let note = |(symptom, cause): (Option<Observation>, Cause)| match symptom {
             Some(symptom) => self.two(self.observation(&symptom), self.cause(&cause)),
             None => self.cause(&cause),

@@ -4,8 +4,6 @@ crate::catalogue! {
     /// Texts of the playback controls.
     TransportText;
     plain {
-        label = "Playback", "播放控制";
-        first = "Go to the start", "回到开头";
         play = "Play", "播放";
         pause = "Pause", "暂停";
         next_due = "Next timer", "下一个定时事件";
@@ -15,7 +13,6 @@ crate::catalogue! {
         by_beat = "Lesson step", "讲解步骤";
         speed = "Speed", "速度";
         guided = "Guided", "自动调速";
-        show_evidence = "Show details for this step", "查看这一步的详情";
         stop_at = "Stop at", "暂停条件";
         stop_violation = "first violation", "首次违反保证";
         stop_beat = "next lesson step", "下一个讲解步骤";
@@ -32,8 +29,6 @@ crate::catalogue! {
     }
     with {
         event(number: &str) = "event {number}", "事件 {number}";
-        skipping(time: &str) = "skipping {time}", "跳过 {time}";
-        showing(time: &str) = "showing {time}", "当前画面 {time}";
         times(factor: &str) = "{factor}×", "{factor}×";
     }
 }
@@ -51,7 +46,6 @@ crate::catalogue! {
         no_rows = "No queues yet", "暂无队列";
         broker_down = "broker down", "Broker 停机";
         broker_up = "broker up", "Broker 启动";
-        nobody = "no owner", "无持有者";
         rows = "Group rows by", "分组方式";
         by_queue = "queue", "队列";
         by_group = "msg group", "消息组";
@@ -63,7 +57,6 @@ crate::catalogue! {
         lag(count: &str) = "lag {count}", "堆积 {count}";
         value(clock: &str, event: &str) = "{clock}, event {event}", "{clock}，事件 {event}";
         beat(number: usize, text: &str) = "Step {number}: {text}", "第 {number} 步：{text}";
-        again(msg: &str) = "{msg} retry", "{msg} 重试";
         due(msg: &str) = "{msg} due", "{msg} 到期";
         due_more(msg: &str, more: usize) = "{msg} and {more} more due", "{msg} 及另外 {more} 条到期";
         lock_of(client: &str) = "waiting for {client}'s lock", "等待 {client} 释放锁";

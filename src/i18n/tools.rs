@@ -4,8 +4,6 @@ crate::catalogue! {
     /// Texts of the diagnosis, the fault search and the editor's help.
     ToolsText;
     plain {
-        views = "Analysis tools", "分析工具";
-        selection = "Selection", "所选对象";
         search = "Try to break it", "故障搜索";
         search_intro = "Adds random faults to this scenario to break the guarantees that its configuration provides. Lists each distinct cause with only the faults that it needs.", "向当前场景随机注入故障，检验其配置所提供的保证。每种不同的原因只列出一次，并只保留复现所必需的故障。";
         goals = "Guarantees to test", "要检验的保证";

@@ -110,17 +110,12 @@ crate::catalogue! {
     /// Texts of the dialog that adds a lesson step.
     AddStepText;
     plain {
-        title = "Add a step here", "在此添加步骤";
-        caption = "Caption (its first sentence is the heading)", "字幕（第一句话用作标题）";
-        note = "Speaker note (optional)", "演讲者备注（可选）";
-        add = "Add step", "添加步骤";
         no_caption = "Type a caption for the step.", "请输入步骤的字幕。";
         title_taken = "A built-in lesson has this title. Type another lesson title.", "已有内置课程使用此标题。请输入其他课程标题。";
         comment = "A “#” on its own would hide the rest of the text. Remove it, or join it to the next word, as in “#7”.", "单独的 “#” 会使其后的文字被忽略。请删除它，或与后面的词连写，例如 “#7”。";
         too_long = "The text is too long for this scenario. Shorten it.", "文字过长，场景无法容纳。请缩短后重试。";
     }
     with {
-        about(time: &str) = "The step shows the run at {time}. To show your steps, choose Present, or add the open scenario to a track.", "此步骤展示 {time} 时的运行状态。要展示这些步骤，请选择“演示”，或将当前场景添加到学习路线。";
     }
 }
 

@@ -54,7 +54,6 @@ crate::catalogue! {
         idle = "idle", "空闲";
         max = "max", "最大";
         calls = "listener p50", "监听器 p50";
-        others = "others", "其他";
         hottest = "Largest message group", "消息最多的消息组";
         save_csv = "Save all data points as a CSV file", "将所有数据点保存为 CSV 文件";
         save_svg = "Save the charts as an SVG file", "将图表保存为 SVG 文件";
@@ -124,7 +123,6 @@ crate::catalogue! {
         later(count: &str) = "{count} later →", "后面还有 {count} 条 →";
         hidden(count: &str) = "Message groups not shown: {count}", "未显示的消息组：{count}";
         alt(group: &str, count: &str) = "Order in which the messages of {group} were sent, stored, delivered, processed and acknowledged ({count} in total).", "{group} 的 {count} 条消息在发送、存储、投递、处理和确认各阶段的顺序。";
-        nth(count: u32) = "{count}×", "第 {count} 次";
     }
 }
 

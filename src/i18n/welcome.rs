@@ -5,8 +5,6 @@ crate::catalogue! {
     WelcomeText;
     plain {
         label = "Welcome", "欢迎";
-        what = "Lockstep simulates Apache RocketMQ in your browser, so you can see how ordered messages work and why ordering breaks.",
-            "Lockstep 在浏览器中模拟 Apache RocketMQ，直观展示顺序消息的工作原理和乱序的原因。";
         learn = "Learn", "学习";
         learn_note = "Start the first lesson", "从第一课开始";
         playground = "Playground", "实验";

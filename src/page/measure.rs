@@ -18,7 +18,7 @@ const SVG: &str = "http://www.w3.org/2000/svg";
 
 /// The benchmark requested in the query string.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Asked {
+pub(crate) enum Asked {
     /// The core benchmarks.
     Core,
     /// The drawing baseline, with this many SVG groups.
@@ -26,7 +26,7 @@ pub enum Asked {
 }
 
 /// Returns the benchmark that the URL requests, if any.
-pub fn asked() -> Option<Asked> {
+pub(crate) fn asked() -> Option<Asked> {
     let search = web_sys::window()?.location().search().ok()?;
     search.trim_start_matches('?').split('&').find_map(|part| match part.split_once('=')? {
         ("bench", "1") => Some(Asked::Core),
@@ -36,7 +36,7 @@ pub fn asked() -> Option<Asked> {
 }
 
 /// Runs a benchmark.
-pub fn run(asked: Asked) {
+pub(crate) fn run(asked: Asked) {
     match asked {
         Asked::Core => wasm_bindgen_futures::spawn_local(core()),
         // Without a document there is nothing to move.

@@ -4,7 +4,7 @@ const CORRECTIONS: &str = include_str!("../data/compat/scenarios/corrections.txt
 
 /// Returns the source that reproduces the released run of a corrected scenario; None for any other.
 /// The statements are appended, so that all other lines keep their numbers.
-pub fn as_released(name: &str, text: &str) -> Option<String> {
+pub(super) fn as_released(name: &str, text: &str) -> Option<String> {
     let row = CORRECTIONS.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix('|'))?;
     let (statements, _reason) = row.split_once('|').expect("a correction has a reason");
     let lines = text.lines().map(|line| if line.starts_with("model ") { "" } else { line });

@@ -43,7 +43,7 @@ fn unsound_cases() -> [(Value, &'static str); 5] {
 }
 
 /// Describes each unsound case that is not rejected for the right reason.
-pub fn failures() -> Vec<String> {
+pub(crate) fn failures() -> Vec<String> {
     let failure = |(case, reason): (Value, &str)| match Case::parse(&case).map(|c| judge(&c)) {
         Ok(Verdict::Failed(why) | Verdict::Unsupported(why)) if why.contains(reason) => None,
         other => Some(format!("{case} should be rejected with \"{reason}\", got {other:?}")),

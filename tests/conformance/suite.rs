@@ -7,23 +7,23 @@ use drivers::{
     delay, lifecycle, lock, message_type, offset, orderly, pop, rebalance, retry, routing,
 };
 use support::answer::Outcome;
-pub use support::case::Case;
+pub(crate) use support::case::Case;
 use support::case::Trouble;
-pub use support::report::Report;
-pub use support::report::Verdict;
+pub(crate) use support::report::Report;
+pub(crate) use support::report::Verdict;
 
 /// Name and contents of each case file.
-pub const FILES: [(&str, &str); 3] = [
+pub(crate) const FILES: [(&str, &str); 3] = [
     ("conformance.json", include_str!("../data/conformance/conformance.json")),
     ("conformance-more.json", include_str!("../data/conformance/conformance-more.json")),
     ("conformance-more-pop.json", include_str!("../data/conformance/conformance-more-pop.json")),
 ];
 
 /// Expected counts of passing cases per area.
-pub const PASSED: &str = include_str!("../data/golden/conformance.txt");
+pub(crate) const PASSED: &str = include_str!("../data/golden/conformance.txt");
 
 /// Parses a case file.
-pub fn parse(name: &str, text: &str) -> Result<Vec<Case>, String> {
+pub(crate) fn parse(name: &str, text: &str) -> Result<Vec<Case>, String> {
     let value: serde_json::Value =
         serde_json::from_str(text).map_err(|error| format!("{name}: {error}"))?;
     let list = value.as_array().ok_or_else(|| format!("{name}: not a list of cases"))?;
@@ -31,7 +31,7 @@ pub fn parse(name: &str, text: &str) -> Result<Vec<Case>, String> {
 }
 
 /// Runs the cases that match the filter.
-pub fn run(wanted: impl Fn(&Case) -> bool) -> Report {
+pub(crate) fn run(wanted: impl Fn(&Case) -> bool) -> Report {
     let mut report = Report::default();
     for (name, text) in FILES {
         report.add_file(parse(name, text), &wanted);
@@ -40,7 +40,7 @@ pub fn run(wanted: impl Fn(&Case) -> bool) -> Report {
 }
 
 /// A form of case: a predicate that recognises it and the driver that answers it.
-pub struct Form {
+pub(crate) struct Form {
     /// Whether a case has this form.
     pub fits: fn(&Case) -> bool,
     /// Computes the answer.
@@ -68,7 +68,7 @@ fn forms_of(area: &str) -> Vec<&'static [Form]> {
 }
 
 /// Runs one case.
-pub fn judge(case: &Case) -> Verdict {
+pub(crate) fn judge(case: &Case) -> Verdict {
     let forms = forms_of(&case.area);
     let Some(form) = forms.into_iter().flatten().find(|form| (form.fits)(case)) else {
         return Verdict::Unsupported(format!("unknown form: {}", case.when));

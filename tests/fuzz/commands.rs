@@ -21,11 +21,11 @@ const MAX_ACTS: usize = 60;
 const MAX_EVENTS: u32 = 3_000;
 
 /// A byte reader that returns zeros after the end.
-pub struct Bytes<'a>(&'a [u8]);
+pub(super) struct Bytes<'a>(&'a [u8]);
 
 impl<'a> Bytes<'a> {
     /// Creates a reader.
-    pub fn of(data: &'a [u8]) -> Self {
+    pub(super) fn of(data: &'a [u8]) -> Self {
         Self(data)
     }
 
@@ -342,7 +342,7 @@ fn beginning(model: Model) -> Session {
 type Mark = (u32, (u64, u64));
 
 /// Applies the encoded operations to a session. Also returns a mark from the middle of the run.
-pub fn drive(bytes: &mut Bytes<'_>) -> (Session, Mark) {
+pub(super) fn drive(bytes: &mut Bytes<'_>) -> (Session, Mark) {
     let model = bytes.pick(&["5.3", "4.9", "5.1.4", "5.0.0", "documents"]);
     let mut session = beginning(Model::named(model).unwrap_or(Model::of(Version(5, 3, 3))));
     let mut mark = (0, (session.hash(), session.world().digest()));

@@ -14,7 +14,7 @@ const LONGEST_TEXT: usize = 4_096;
 
 /// Checks a scenario file, decoded and as it is: nothing panics, printing the parsed text returns it unchanged, every
 /// diagnostic has a valid span, and formatting is idempotent.
-pub fn scenario(data: &[u8]) {
+pub(super) fn scenario(data: &[u8]) {
     let data = &data[..data.len().min(LONGEST_TEXT)];
     let as_is = std::str::from_utf8(data).ok();
     let decoded = decode(data).ok().filter(|decoded| Some(&**decoded) != as_is);
@@ -40,7 +40,7 @@ fn source(text: &str) {
 
 /// Checks a session under commands (also between two events), seeks and steps back: nothing panics,
 /// and a replay of its journal has the same hash and state, midway and at the end.
-pub fn session(data: &[u8]) {
+pub(super) fn session(data: &[u8]) {
     let mut bytes = Bytes::of(data);
     let (live, middle) = drive(&mut bytes);
     let (model, journal, injected) =
@@ -55,7 +55,7 @@ pub fn session(data: &[u8]) {
 
 /// Checks an import of the inputs between zero bytes: nothing panics, every position is in its input,
 /// and the scenarios load, with the first and with the last answer to each question.
-pub fn import(data: &[u8]) {
+pub(super) fn import(data: &[u8]) {
     let text = String::from_utf8_lossy(data);
     let inputs: Vec<&str> = text.split('\0').collect();
     let mut project = lockstep_import::Project::default();

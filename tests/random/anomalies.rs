@@ -11,7 +11,7 @@ use lockstep_sim::protocol::pop::PopFact;
 
 /// Something that an application would notice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Anomaly {
+pub(super) enum Anomaly {
     /// Two listener calls for the message succeeded.
     Duplicate,
     /// The message was stored, but neither processed nor dead-lettered when the run came to rest.
@@ -21,7 +21,7 @@ pub enum Anomaly {
 }
 
 #[derive(Default)]
-pub struct Anomalies {
+pub(super) struct Anomalies {
     found: BTreeSet<(Anomaly, GroupId, MsgId)>,
     /// The position of each message in storage order.
     ranks: BTreeMap<MsgId, usize>,
@@ -36,7 +36,7 @@ pub struct Anomalies {
 }
 
 impl Anomalies {
-    pub fn observe(
+    pub(super) fn observe(
         &mut self,
         fact: &Fact,
         group: impl Fn(ClientId) -> GroupId,
@@ -83,7 +83,7 @@ impl Anomalies {
     }
 
     /// Returns the anomalies of a run with `groups` consumer groups that has come to rest.
-    pub fn at_rest(mut self, groups: usize) -> BTreeSet<(Anomaly, GroupId, MsgId)> {
+    pub(super) fn at_rest(mut self, groups: usize) -> BTreeSet<(Anomaly, GroupId, MsgId)> {
         for group in (0..groups as u16).map(GroupId) {
             let is_settled = |key| self.processed.contains(&key) || self.dead.contains(&key);
             let lost = self.ranks.keys().filter(|msg| !is_settled((group, **msg)));
@@ -94,7 +94,7 @@ impl Anomalies {
 }
 
 /// Whether a diagnosis reports an anomaly of this consumer group and message.
-pub fn is_reported(
+pub(super) fn is_reported(
     diagnosis: &Diagnosis,
     (anomaly, group, msg): (Anomaly, GroupId, MsgId),
 ) -> bool {

@@ -19,7 +19,7 @@ use super::shadow::Shadow;
 
 /// Message counts of a consumer group by state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Count {
+pub(super) struct Count {
     pub stored: usize,
     pub acknowledged: usize,
     pub dead: usize,
@@ -54,7 +54,7 @@ fn is_scheduled(broker: &Broker, topic: TopicId, id: u16, offset: i64) -> bool {
 }
 
 /// How many messages wait under delay levels and in the timer wheel.
-pub fn scheduled(broker: &Broker) -> usize {
+pub(super) fn scheduled(broker: &Broker) -> usize {
     let waits = |r: &Record| is_scheduled(broker, r.topic, r.queue, r.offset);
     let under_levels = broker.store.records().filter(|(_, record)| waits(record)).count();
     under_levels + broker.delay.wheel.values().map(Vec::len).sum::<usize>()
@@ -115,7 +115,7 @@ fn held(world: &World, group: GroupId, queue: MessageQueue) -> BTreeSet<i64> {
 ///
 /// # Errors
 /// A message cannot be located.
-pub fn count(world: &World, shadow: &Shadow, group: GroupId) -> Result<Count, String> {
+pub(super) fn count(world: &World, shadow: &Shadow, group: GroupId) -> Result<Count, String> {
     let mut count = Count::default();
     for (queue, list) in shadow.queues.iter().filter(|(queue, _)| user(world, **queue)) {
         let (_, max) = world.brokers[queue.broker.index()].store.range(*queue);
@@ -163,13 +163,13 @@ fn passes_over(
 
 /// Consumer offsets after the previous event.
 #[derive(Default)]
-pub struct Offsets(BTreeMap<(BrokerId, GroupId, MessageQueue), i64>);
+pub(super) struct Offsets(BTreeMap<(BrokerId, GroupId, MessageQueue), i64>);
 
 impl Offsets {
     /// Checks that no new offset passes a message that is neither finished nor due for redelivery.
     /// There are two exceptions: the retry copy was lost (`copy_is_lost`), or an acknowledgement
     /// found no delivery record and committed the next offset (counted in `unrecorded`).
-    pub fn check(
+    pub(super) fn check(
         &mut self,
         world: &World,
         shadow: &mut Shadow,

@@ -24,12 +24,12 @@ struct Queue {
 }
 
 #[derive(Default)]
-pub struct Deliveries(BTreeMap<(GroupId, MessageQueue), Queue>);
+pub(super) struct Deliveries(BTreeMap<(GroupId, MessageQueue), Queue>);
 
 impl Deliveries {
     /// Records a fact. `popped_ms` returns the POP time of a consumer's latest delivery of an
     /// offset.
-    pub fn observe(
+    pub(super) fn observe(
         &mut self,
         (event, at_ms): (u32, Ms),
         fact: &Fact,
@@ -57,7 +57,7 @@ impl Deliveries {
 
     /// Whether the consumer's delivery was superseded by a later delivery of an offset that it
     /// blocks.
-    pub fn is_overtaken(
+    pub(super) fn is_overtaken(
         &self,
         place: (GroupId, MessageQueue),
         held: (ClientId, u32),

@@ -2,7 +2,7 @@
 
 /// Consumption semantics of a consumer group.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Habits {
+pub(super) struct Habits {
     /// Its application gets messages in stored order.
     pub in_order: bool,
     /// Consumes by POP, so no consumer owns a queue.
@@ -19,13 +19,13 @@ pub struct Habits {
 
 /// Final outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub(super) enum Fate {
     Acknowledged,
     Dead,
 }
 
 /// Outcome when the first `failing` attempts fail and `limit` retries are allowed.
-pub fn fate(failing: u32, limit: u32) -> Fate {
+pub(super) fn fate(failing: u32, limit: u32) -> Fate {
     match failing > limit {
         true => Fate::Dead,
         false => Fate::Acknowledged,

@@ -14,9 +14,9 @@ use lockstep_sim::rules::message_type::TopicType;
 use super::plan::{counts_batches, Fault, Hand, Kind, Plan, Stack, Team, FAULTS_END_MS, SERIES};
 
 /// Time by which all faults are healed.
-pub const HEALED_MS: Ms = FAULTS_END_MS + 100_000;
+pub(super) const HEALED_MS: Ms = FAULTS_END_MS + 100_000;
 /// The consumer groups.
-pub const TEAMS: [&str; 2] = ["g", "h"];
+pub(super) const TEAMS: [&str; 2] = ["g", "h"];
 
 const TOPIC: &str = "orders";
 const BROKERS: [&str; 2] = ["broker", "b2"];
@@ -306,7 +306,7 @@ fn starts(command: &Command, who: &str) -> bool {
 }
 
 /// The run's commands in time order.
-pub fn journal(plan: &Plan) -> Vec<(Ms, Command)> {
+pub(super) fn journal(plan: &Plan) -> Vec<(Ms, Command)> {
     let mut list: Vec<(Ms, Command)> = declare(plan).into_iter().map(|c| (0, c)).collect();
     let mut numbers = [0; SERIES.len()];
     for one in &plan.sends {

@@ -28,13 +28,13 @@ use super::shadow::Shadow;
 
 /// Time limit, long after a run normally comes to rest. The last `SimpleConsumer` alone can block a
 /// queue for ten minutes for each failure of each message.
-pub const END_MS: Ms = 12 * 3_600_000;
+pub(super) const END_MS: Ms = 12 * 3_600_000;
 /// Number of events between two message counts.
 const COUNT_EVERY: u32 = 256;
 
 /// How often each documented exception applied.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Story {
+pub(super) struct Story {
     pub windows: BTreeMap<Window, u32>,
     pub stale_starts: u32,
     pub unrecorded: u32,
@@ -73,7 +73,7 @@ struct Run<'a> {
 ///
 /// # Errors
 /// The violated property and its time.
-pub fn judge(plan: &Plan) -> Result<Story, String> {
+pub(super) fn judge(plan: &Plan) -> Result<Story, String> {
     let run = played(plan)?;
     Ok(Story {
         windows: run.owners.excused,
@@ -86,7 +86,7 @@ pub fn judge(plan: &Plan) -> Result<Story, String> {
 ///
 /// # Errors
 /// A violated property, a wrong account, or an anomaly that the diagnosis of the same run does not report.
-pub fn diagnosed(plan: &Plan) -> Result<BTreeSet<Anomaly>, String> {
+pub(super) fn diagnosed(plan: &Plan) -> Result<BTreeSet<Anomaly>, String> {
     let Run { world, journal, shadow, .. } = played(plan)?;
     let model = Model::named(plan.model).ok_or("no such model")?;
     let mut session = Session::new(plan.seed, model, journal);

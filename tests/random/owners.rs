@@ -12,7 +12,7 @@ use lockstep_sim::protocol::pop::PopFact;
 
 /// A situation in which RocketMQ allows two owners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Window {
+pub(super) enum Window {
     /// 5.2.0+: the old owner unlocks although its listener is running.
     ForcedUnlock,
     /// The lease expired, more than 60 s after the last renewal, while the listener was running.
@@ -50,7 +50,7 @@ struct Call {
 }
 
 #[derive(Default)]
-pub struct Owners {
+pub(super) struct Owners {
     calls: BTreeMap<(GroupId, MessageQueue), Vec<Call>>,
     hanging: Vec<ClientId>,
     restarts: BTreeMap<BrokerId, Ms>,
@@ -72,7 +72,7 @@ pub struct Owners {
 }
 
 /// Properties of a client.
-pub struct Client {
+pub(super) struct Client {
     pub group: GroupId,
     pub grpc: bool,
     /// The simulation's monitor checks it.
@@ -82,11 +82,11 @@ pub struct Client {
 }
 
 impl Owners {
-    pub fn new(latency_ms: Ms) -> Self {
+    pub(super) fn new(latency_ms: Ms) -> Self {
         Self { latency_ms, ..Self::default() }
     }
 
-    pub fn observe(
+    pub(super) fn observe(
         &mut self,
         now_ms: Ms,
         fact: &Fact,

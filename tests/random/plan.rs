@@ -7,7 +7,7 @@ use proptest::prelude::*;
 
 /// Client type and listener of a consumer group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stack {
+pub(super) enum Stack {
     /// Classic, `MessageListenerOrderly`.
     Orderly,
     /// Classic, `MessageListenerConcurrently`.
@@ -26,19 +26,19 @@ pub enum Stack {
 
 impl Stack {
     /// Whether its consumers use gRPC.
-    pub fn is_grpc(self) -> bool {
+    pub(super) fn is_grpc(self) -> bool {
         !matches!(self, Self::Orderly | Self::Concurrent)
     }
 
     /// Whether it consumes by ordered POP.
-    pub fn is_ordered_pop(self) -> bool {
+    pub(super) fn is_ordered_pop(self) -> bool {
         self.is_grpc() && self != Self::FreePush
     }
 }
 
 /// A consumer group.
 #[derive(Clone, Debug)]
-pub struct Team {
+pub(super) struct Team {
     pub stack: Stack,
     pub consumers: usize,
     pub handle_ms: (Ms, Ms),
@@ -52,7 +52,7 @@ pub struct Team {
 
 /// The message type of a send.
 #[derive(Clone, Copy, Debug)]
-pub enum Kind {
+pub(super) enum Kind {
     Plain,
     Level(u8),
     Timer(Ms),
@@ -61,7 +61,7 @@ pub enum Kind {
 
 /// A send of several messages of one series.
 #[derive(Clone, Debug)]
-pub struct Send {
+pub(super) struct Send {
     pub at_ms: Ms,
     pub series: usize,
     pub count: u8,
@@ -70,7 +70,7 @@ pub struct Send {
 
 /// An action of a manually driven consumer.
 #[derive(Clone, Debug)]
-pub enum Hand {
+pub(super) enum Hand {
     Receive(u32, Ms),
     AckAll,
     Ack(usize, u32),
@@ -79,7 +79,7 @@ pub enum Hand {
 
 /// A fault or an operator action. Consumers are identified by group and number.
 #[derive(Clone, Debug)]
-pub enum Fault {
+pub(super) enum Fault {
     Stop(usize, usize, StopKind),
     Hang(usize, usize, Ms),
     Start(usize, usize),
@@ -101,7 +101,7 @@ pub enum Fault {
 
 /// A random run.
 #[derive(Clone, Debug)]
-pub struct Plan {
+pub(super) struct Plan {
     pub seed: u64,
     pub model: &'static str,
     pub queues: u16,
@@ -122,7 +122,7 @@ pub struct Plan {
 
 /// The slaves of a broker, and the settings of replication.
 #[derive(Clone, Copy, Debug)]
-pub struct Replication {
+pub(super) struct Replication {
     pub slaves: u8,
     pub lag_ms: Ms,
     pub is_synchronous: bool,
@@ -148,9 +148,9 @@ impl Replication {
 }
 
 /// Message groups.
-pub const SERIES: [&str; 5] = ["A", "B", "C", "D", "E"];
+pub(super) const SERIES: [&str; 5] = ["A", "B", "C", "D", "E"];
 /// Faults begin before this instant.
-pub const FAULTS_END_MS: Ms = 120_000;
+pub(super) const FAULTS_END_MS: Ms = 120_000;
 /// Maximum duration of a fault.
 const LONGEST_MS: Ms = 90_000;
 
@@ -169,7 +169,7 @@ fn goes_round(model: &str) -> bool {
 
 /// 5.0.0 counts deliveries per batch and restarts the count for a different batch. A batch depends
 /// on which queues are free, so a message may repeat its first attempts forever.
-pub fn counts_batches(model: &str) -> bool {
+pub(super) fn counts_batches(model: &str) -> bool {
     model == "5.0.0"
 }
 
@@ -310,7 +310,7 @@ fn manual_actions() -> impl Strategy<Value = Vec<(Ms, Fault)>> {
 }
 
 /// Generates a run with consumer groups of these types.
-pub fn plan(stacks: &'static [Stack]) -> impl Strategy<Value = Plan> {
+pub(super) fn plan(stacks: &'static [Stack]) -> impl Strategy<Value = Plan> {
     let model = prop::sample::select(vec![
         "5.5",
         "5.3",

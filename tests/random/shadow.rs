@@ -35,7 +35,7 @@ struct Reading {
 }
 
 #[derive(Default)]
-pub struct Shadow {
+pub(super) struct Shadow {
     pub habits: Vec<Habits>,
     pub queues: BTreeMap<MessageQueue, Vec<MsgId>>,
     pub dead: BTreeSet<(GroupId, MsgId)>,
@@ -57,7 +57,7 @@ pub struct Shadow {
 
 impl Shadow {
     /// Creates an empty model; consumer groups are indexed by id.
-    pub fn new(habits: Vec<Habits>) -> Self {
+    pub(super) fn new(habits: Vec<Habits>) -> Self {
         Self { habits, ..Self::default() }
     }
 
@@ -69,7 +69,7 @@ impl Shadow {
     }
 
     /// Whether the offset is finished or skipped.
-    pub fn is_done(&self, group: GroupId, queue: MessageQueue, offset: u32) -> bool {
+    pub(super) fn is_done(&self, group: GroupId, queue: MessageQueue, offset: u32) -> bool {
         let reading = self.readings.get(&(group, queue));
         let passed = reading.is_some_and(|r| offset < r.passed);
         let place = reading.and_then(|r| r.places.get(offset as usize));
@@ -82,7 +82,7 @@ impl Shadow {
     }
 
     /// Marks everything before an offset as legitimately skipped, including future messages.
-    pub fn pass(&mut self, group: GroupId, queue: MessageQueue, before: u32) {
+    pub(super) fn pass(&mut self, group: GroupId, queue: MessageQueue, before: u32) {
         let reading = self.reading(group, queue);
         reading.passed = reading.passed.max(before);
     }
@@ -94,7 +94,7 @@ impl Shadow {
     }
 
     /// Records a fact. `group` is the group of the fact's client; `series` returns message groups.
-    pub fn observe(
+    pub(super) fn observe(
         &mut self,
         event: u32,
         fact: &Fact,

@@ -18,7 +18,7 @@ const SHARED_NAMES: [&str; 3] = ["orders", "timeouts", "billing"];
 const WITH_GRPC: Version = Version(5, 0, 0);
 
 /// A scenario with one producer and one consumer group, on one release.
-pub struct Run {
+pub(super) struct Run {
     pub name: String,
     /// The name and the text of each input of the driver.
     pub files: [(&'static str, String); 4],
@@ -28,7 +28,7 @@ pub struct Run {
 
 impl Run {
     /// Returns the runs that a release supports.
-    pub fn all(release: &str) -> Vec<Self> {
+    pub(super) fn all(release: &str) -> Vec<Self> {
         let mut runs = Vec::new();
         for entry in SCENARIOS.split("\n== ").skip(1) {
             let (name, source) = entry.split_once('\n').expect("a scenario follows its name");
@@ -68,7 +68,7 @@ impl Run {
     }
 
     /// Returns the run's entry in the record: its name, a digest of its files, and its calls.
-    pub fn expected(&self) -> String {
+    pub(super) fn expected(&self) -> String {
         let texts: String = self.files.iter().map(|(_, text)| text.as_str()).collect();
         format!("== {} {}\n{}", self.name, digest(&texts), self.calls)
     }

@@ -17,13 +17,13 @@ fn window_ms(at_ms: Ms) -> Ms {
 }
 
 /// The first difference in a stream.
-pub struct Difference {
+pub(super) struct Difference {
     pub stream: String,
     pub detail: String,
 }
 
 /// The result of a comparison.
-pub struct Comparison {
+pub(super) struct Comparison {
     /// The number of recorded runs that match the simulated run in every stream.
     pub matching_runs: usize,
     /// The differences from the closest run; empty if a run matches.
@@ -31,7 +31,7 @@ pub struct Comparison {
 }
 
 /// Simulates a program and compares it with each recorded run.
-pub fn compare(program: &Program, recording: &Recording) -> Comparison {
+pub(super) fn compare(program: &Program, recording: &Recording) -> Comparison {
     let simulated = observe(program, recording.until_ms + MARGIN_MS);
     let each = recording.runs.iter().map(|run| compare_run(&simulated, run, recording.until_ms));
     let each: Vec<Vec<Difference>> = each.collect();

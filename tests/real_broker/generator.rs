@@ -130,7 +130,7 @@ fn pick_fault(rng: &mut Rng, is_allowed: impl Fn(Fault) -> bool) -> Fault {
 }
 
 /// Returns the sources of the first `count` scenarios of a seed.
-pub fn scenarios(seed: u64, count: usize) -> Vec<String> {
+pub(super) fn scenarios(seed: u64, count: usize) -> Vec<String> {
     let mut rng = Rng::with_seed(seed);
     (1..=count).map(|number| scenario(&mut rng, number)).collect()
 }

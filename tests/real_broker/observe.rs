@@ -18,7 +18,7 @@ use lockstep_sim::world::World;
 use super::plan::Plan;
 
 /// A simulated event.
-pub struct Simulated {
+pub(super) struct Simulated {
     pub text: String,
     pub at_ms: Ms,
     /// Sort key within the stream: the offset for concurrent listener calls, otherwise 0.
@@ -26,10 +26,10 @@ pub struct Simulated {
 }
 
 /// The events of a simulated run, by stream.
-pub type Streams = BTreeMap<String, Vec<Simulated>>;
+pub(super) type Streams = BTreeMap<String, Vec<Simulated>>;
 
 /// Runs a program and returns its events.
-pub fn observe(program: &Program, until_ms: Ms) -> Streams {
+pub(super) fn observe(program: &Program, until_ms: Ms) -> Streams {
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(until_ms);
     let mut observer = Observer {

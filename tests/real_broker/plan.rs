@@ -25,7 +25,7 @@ use lockstep_sim::rules::message_type::TopicType;
 
 /// The steps of a scenario.
 #[derive(Default)]
-pub struct Plan {
+pub(super) struct Plan {
     steps: Vec<String>,
     /// The message group of each declared series.
     series: BTreeMap<String, Option<String>>,
@@ -61,7 +61,7 @@ impl Step {
 
 impl Plan {
     /// Converts a program.
-    pub fn of(program: &Program) -> Self {
+    pub(super) fn of(program: &Program) -> Self {
         let mut plan = Self::default();
         if program.model != Model::of(program.model.version) {
             plan.push(0, unsupported("changed constants or blocking by message group"));
@@ -77,25 +77,25 @@ impl Plan {
     }
 
     /// The steps, one per line.
-    pub fn text(&self) -> String {
+    pub(super) fn text(&self) -> String {
         self.steps.join("\n") + "\n"
     }
 
     /// A digest of the steps. Prose, expectations and the release do not affect it.
-    pub fn fingerprint(&self) -> String {
+    pub(super) fn fingerprint(&self) -> String {
         digest(&self.text())
     }
 
     /// The topics that are only written round robin. A client starts at a random queue, so their
     /// queues are numbered from the queue of their first message.
-    pub fn round_robin_topics(&self) -> impl Iterator<Item = &str> {
+    pub(super) fn round_robin_topics(&self) -> impl Iterator<Item = &str> {
         self.round_robin.iter().filter(|(_, all)| **all).map(|(topic, _)| topic.as_str())
     }
 
     /// Whether two consumers of a group may read one queue at the same time. Their deliveries then
     /// have no defined order, so each consumer has its own streams.
     #[allow(dead_code, reason = "the example that writes plans does not observe runs")]
-    pub fn separates_consumers(&self) -> bool {
+    pub(super) fn separates_consumers(&self) -> bool {
         let mut verbs = self.steps.iter().filter_map(|step| step.split('\t').nth(1));
         verbs.any(|verb| ["client-id", "allocation", "message-model", "slave"].contains(&verb))
     }
@@ -176,7 +176,7 @@ impl Plan {
 }
 
 /// FNV-1a, because the standard library's hashers may change between Rust releases.
-pub fn digest(text: &str) -> String {
+pub(super) fn digest(text: &str) -> String {
     let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, step))
 }

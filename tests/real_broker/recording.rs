@@ -15,17 +15,17 @@ use crate::support;
 
 /// A recorded event.
 #[derive(Clone)]
-pub struct Recorded {
+pub(super) struct Recorded {
     pub text: String,
     /// The earliest and latest time among the runs that have the same sequence of events.
     pub times: RangeInclusive<Ms>,
 }
 
 /// The events of one run, by stream.
-pub type Run = BTreeMap<String, Vec<Recorded>>;
+pub(super) type Run = BTreeMap<String, Vec<Recorded>>;
 
 /// The runs of one scenario on one release.
-pub struct Recording {
+pub(super) struct Recording {
     /// Path of the scenario, relative to the repository.
     pub file: String,
     pub release: String,
@@ -36,7 +36,7 @@ pub struct Recording {
 }
 
 /// All recordings, sorted by release and name.
-pub static RECORDINGS: LazyLock<Vec<Recording>> = LazyLock::new(|| {
+pub(super) static RECORDINGS: LazyLock<Vec<Recording>> = LazyLock::new(|| {
     let read = |path: &PathBuf| {
         Recording::parse(&fs::read_to_string(path).unwrap())
             .unwrap_or_else(|| panic!("{} is not a recording", path.display()))
@@ -48,18 +48,18 @@ pub static RECORDINGS: LazyLock<Vec<Recording>> = LazyLock::new(|| {
 });
 
 /// Resolves a path that is relative to the repository.
-pub fn path(relative: &str) -> PathBuf {
+pub(super) fn path(relative: &str) -> PathBuf {
     Path::new(env!("LOCKSTEP_ROOT")).join(relative)
 }
 
 /// Returns the recording of a scenario on a release.
-pub fn find(name: &str, release: &str) -> &'static Recording {
+pub(super) fn find(name: &str, release: &str) -> &'static Recording {
     let found = RECORDINGS.iter().find(|r| r.name() == name && r.release == release);
     found.unwrap_or_else(|| panic!("{name} has no recording on {release}"))
 }
 
 /// Returns the recordings that are not stale, each with its scenario.
-pub fn current() -> impl Iterator<Item = (&'static Recording, Program)> {
+pub(super) fn current() -> impl Iterator<Item = (&'static Recording, Program)> {
     RECORDINGS.iter().filter_map(|recording| {
         let program = recording.program().filter(|program| recording.is_of(program))?;
         Some((recording, program))
@@ -67,7 +67,7 @@ pub fn current() -> impl Iterator<Item = (&'static Recording, Program)> {
 }
 
 impl Recording {
-    pub fn parse(text: &str) -> Option<Self> {
+    pub(super) fn parse(text: &str) -> Option<Self> {
         let mut sections = text.trim_end().split("\n\n");
         let header: BTreeMap<_, _> =
             sections.next()?.lines().filter_map(|line| line.split_once(' ')).collect();
@@ -91,30 +91,30 @@ impl Recording {
     }
 
     /// The scenario's file name without its extension.
-    pub fn name(&self) -> &str {
+    pub(super) fn name(&self) -> &str {
         self.file.rsplit('/').next().unwrap().trim_end_matches(".scn")
     }
 
-    pub fn is_lesson(&self) -> bool {
+    pub(super) fn is_lesson(&self) -> bool {
         self.file.starts_with("www/lessons/")
     }
 
-    pub fn is_drawn(&self) -> bool {
+    pub(super) fn is_drawn(&self) -> bool {
         self.file.starts_with("tests/data/scenarios/drawn/")
     }
 
     /// The scenario as it is in the repository; `None` if it is missing or invalid.
-    pub fn program(&self) -> Option<Program> {
+    pub(super) fn program(&self) -> Option<Program> {
         lockstep_scenario::load(&fs::read_to_string(path(&self.file)).ok()?).ok()
     }
 
     /// Whether a program has the commands that were recorded.
-    pub fn is_of(&self, program: &Program) -> bool {
+    pub(super) fn is_of(&self, program: &Program) -> bool {
         Plan::of(program).fingerprint() == self.commands
     }
 
     /// Returns a program with the model of this recording's release.
-    pub fn on_release(&self, program: &Program) -> Program {
+    pub(super) fn on_release(&self, program: &Program) -> Program {
         Program { model: Model::named(&self.release).unwrap(), ..program.clone() }
     }
 }

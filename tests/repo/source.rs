@@ -1,7 +1,7 @@
 //! A minimal scanner for Rust source: tokens without comments and literals, and the paths in them.
 
 /// An identifier, `::` or a single punctuation character.
-pub struct Token<'a> {
+pub(super) struct Token<'a> {
     pub text: &'a str,
     pub line: usize,
 }
@@ -43,7 +43,7 @@ fn ignored_len(text: &str) -> Option<usize> {
 }
 
 /// Splits `source` into tokens.
-pub fn tokens(source: &str) -> Vec<Token<'_>> {
+pub(super) fn tokens(source: &str) -> Vec<Token<'_>> {
     let (mut tokens, mut rest, mut line) = (Vec::new(), source, 1);
     while let Some(first) = rest.chars().next() {
         let ignored = ignored_len(rest);
@@ -64,7 +64,7 @@ pub fn tokens(source: &str) -> Vec<Token<'_>> {
 }
 
 /// A path that occurs in the code.
-pub struct UsedPath {
+pub(super) struct UsedPath {
     /// The segments, with `super` and `self` resolved to a path that starts with `crate`.
     pub segments: Vec<String>,
     pub line: usize,
@@ -72,7 +72,7 @@ pub struct UsedPath {
 
 /// Every path in `source`, which is the file of `module` (such as `["crate", "ui"]`). Nested `use`
 /// lists are expanded.
-pub fn paths(source: &str, module: &[String]) -> Vec<UsedPath> {
+pub(super) fn paths(source: &str, module: &[String]) -> Vec<UsedPath> {
     let tokens = tokens(source);
     let text = |index: usize| tokens.get(index).map_or("", |token| token.text);
     // One entry for each open brace: the name of the inline module that it opens, if any.

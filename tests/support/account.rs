@@ -82,7 +82,7 @@ impl Trace {
 ///
 /// # Errors
 /// The first difference.
-pub fn check(session: &Session, summary: &Summary) -> Result<(), String> {
+pub(crate) fn check(session: &Session, summary: &Summary) -> Result<(), String> {
     let (shared, sentence) = (&session.world().shared, verdict(summary, Locale::En));
     for of_group in summary.groups.iter().filter(|group| group.consumer.is_none()) {
         let group = shared.names.group(&of_group.group).ok_or("no such group")?;

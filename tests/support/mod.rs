@@ -9,7 +9,7 @@ use lockstep_scenario::{check, format, load, parse, play, Evidence, Program, Sta
 
 /// A part of a long sweep. `cargo xtask test` runs the sample, and a slow test the remainder.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Part {
+pub(crate) enum Part {
     Sample,
     Remainder,
 }
@@ -18,7 +18,7 @@ impl Part {
     /// The sample has one case in this many.
     const STRIDE: usize = 8;
 
-    pub fn of<T>(self, cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    pub(crate) fn of<T>(self, cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
         let is_wanted =
             move |index: usize| index.is_multiple_of(Self::STRIDE) == (self == Self::Sample);
         cases
@@ -30,7 +30,7 @@ impl Part {
 }
 
 /// The scenario files in a repository folder and its subfolders, sorted by file name.
-pub fn files(folder: &str) -> Vec<PathBuf> {
+pub(crate) fn files(folder: &str) -> Vec<PathBuf> {
     let folder = Path::new(env!("LOCKSTEP_ROOT")).join(folder);
     let mut files = files_below(&folder, "scn");
     files.sort_by(|a, b| a.file_name().cmp(&b.file_name()));
@@ -38,7 +38,7 @@ pub fn files(folder: &str) -> Vec<PathBuf> {
 }
 
 /// Files with `extension` at or below `path`, sorted by path. Skips build output and npm packages.
-pub fn files_below(path: &Path, extension: &str) -> Vec<PathBuf> {
+pub(crate) fn files_below(path: &Path, extension: &str) -> Vec<PathBuf> {
     if path.ends_with("target") || path.ends_with("node_modules") {
         return Vec::new();
     }
@@ -54,20 +54,20 @@ pub fn files_below(path: &Path, extension: &str) -> Vec<PathBuf> {
 }
 
 /// File name and text of each scenario of a folder, by name.
-pub fn texts(folder: &str) -> Vec<(String, String)> {
+pub(crate) fn texts(folder: &str) -> Vec<(String, String)> {
     let name = |path: &Path| path.file_name().unwrap().to_string_lossy().into_owned();
     files(folder).iter().map(|path| (name(path), std::fs::read_to_string(path).unwrap())).collect()
 }
 
 /// Compiles a scenario, or returns its errors with their positions.
-pub fn program(name: &str, text: &str) -> Result<Program, Vec<String>> {
+pub(crate) fn program(name: &str, text: &str) -> Result<Program, Vec<String>> {
     load(text).map_err(|problems| {
         problems.iter().map(|p| format!("{name}:{}:{}: {p}", p.span.line, p.span.column)).collect()
     })
 }
 
 /// Failures if the text does not print back unchanged or is not formatted as by `lockstep fmt`.
-pub fn ill_formed(name: &str, text: &str) -> Vec<String> {
+pub(crate) fn ill_formed(name: &str, text: &str) -> Vec<String> {
     let mut faults = Vec::new();
     if parse(text).scenario.print() != text {
         faults.push(format!("{name}: printing loses something"));
@@ -79,7 +79,7 @@ pub fn ill_formed(name: &str, text: &str) -> Vec<String> {
 }
 
 /// Plays the program and describes the expectations that fail.
-pub fn broken_expectations(name: &str, program: &Program) -> Vec<String> {
+pub(crate) fn broken_expectations(name: &str, program: &Program) -> Vec<String> {
     let session = play(program);
     let evidence = Evidence::of(&session, program.until_ms, true);
     check(program, &evidence)
@@ -91,7 +91,7 @@ pub fn broken_expectations(name: &str, program: &Program) -> Vec<String> {
 
 /// Applies `test` to every scenario in a folder, which must hold at least `least`, and reports all
 /// failures.
-pub fn each(folder: &str, least: usize, mut test: impl FnMut(&str, &str) -> Vec<String>) {
+pub(crate) fn each(folder: &str, least: usize, mut test: impl FnMut(&str, &str) -> Vec<String>) {
     let texts = texts(folder);
     assert!(texts.len() >= least, "{folder}: only {} scenarios", texts.len());
     let faults: Vec<String> = texts.iter().flat_map(|(name, text)| test(name, text)).collect();

@@ -9,13 +9,13 @@ use crate::{paths, Error, Result};
 const FROZEN_VERSIONS: &str = "tests/data/compat/frozen-versions.txt";
 
 /// Rewrites the lesson catalogue, and the results on the course page's cards.
-pub fn record_lessons() -> Result {
+pub(crate) fn record_lessons() -> Result {
     cargo_with("LOCKSTEP_BLESS", &["test", "--package", "lockstep-tests", "lessons::catalogue::"])?;
     cargo_with("LOCKSTEP_BLESS", &["test", "--package", "lockstep", "--lib", "::course_results::"])
 }
 
 /// Records the current lessons and version as released.
-pub fn freeze() -> Result {
+pub(crate) fn freeze() -> Result {
     cargo_with("LOCKSTEP_FREEZE", &["test", "--package", "lockstep", "--lib", "::released::"])?;
     let (file, version) = (paths::root().join(FROZEN_VERSIONS), env!("CARGO_PKG_VERSION"));
     let frozen = fs::read_to_string(&file)?;

@@ -20,10 +20,10 @@ const ARGS: [&str; 7] = [
 ];
 
 /// Name of Debian's package and program for Chromium without a user interface.
-pub const HEADLESS_SHELL: &str = "chromium-headless-shell";
+pub(crate) const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// The browser named by `CHROMIUM`, or an installed Chromium or Chrome.
-pub fn chromium() -> Result<Option<PathBuf>> {
+pub(crate) fn chromium() -> Result<Option<PathBuf>> {
     if let Some(path) = program_from_env("CHROMIUM")? {
         return Ok(Some(path));
     }
@@ -43,7 +43,7 @@ pub fn chromium() -> Result<Option<PathBuf>> {
 
 /// The browser for the Playwright specs. Chromium's headless shell renders the same pixels and starts
 /// and resizes faster, so it is preferred unless `CHROMIUM` is set or `args` ask for a window.
-pub fn for_specs(args: &[&str]) -> Result<Option<PathBuf>> {
+pub(crate) fn for_specs(args: &[&str]) -> Result<Option<PathBuf>> {
     let needs_window = args.iter().any(|arg| matches!(*arg, "--headed" | "--debug" | "--ui"));
     match paths::which(HEADLESS_SHELL)? {
         Some(shell) if !needs_window && env::var_os("CHROMIUM").is_none() => Ok(Some(shell)),
@@ -52,7 +52,7 @@ pub fn for_specs(args: &[&str]) -> Result<Option<PathBuf>> {
 }
 
 /// The browser named by `FIREFOX`, or an installed Firefox.
-pub fn firefox() -> Result<Option<PathBuf>> {
+pub(crate) fn firefox() -> Result<Option<PathBuf>> {
     let macos = PathBuf::from("/Applications/Firefox.app/Contents/MacOS/firefox");
     let windows =
         env::var_os("ProgramFiles").map(|dir| Path::new(&dir).join(r"Mozilla Firefox\firefox.exe"));
@@ -63,12 +63,12 @@ pub fn firefox() -> Result<Option<PathBuf>> {
 }
 
 /// WebKitGTK's driver, if it is on `PATH` together with the X server that the smoke test uses.
-pub fn webkit_driver() -> Result<Option<PathBuf>> {
+pub(crate) fn webkit_driver() -> Result<Option<PathBuf>> {
     Ok(paths::which("Xvfb")?.and(paths::which("WebKitWebDriver")?))
 }
 
 /// The driver named by `CHROMEDRIVER`, or the one on `PATH`.
-pub fn chromedriver() -> Result<Option<PathBuf>> {
+pub(crate) fn chromedriver() -> Result<Option<PathBuf>> {
     match program_from_env("CHROMEDRIVER")? {
         Some(path) => Ok(Some(path)),
         None => paths::which("chromedriver"),
@@ -76,7 +76,7 @@ pub fn chromedriver() -> Result<Option<PathBuf>> {
 }
 
 /// Writes the capabilities file for `wasm-bindgen-test-runner` and returns its path.
-pub fn write_capabilities() -> Result<PathBuf> {
+pub(crate) fn write_capabilities() -> Result<PathBuf> {
     let chromium = chromium()?.ok_or("Chromium is missing: run `cargo xtask setup`")?;
     let dir = paths::root().join("target");
     fs::create_dir_all(&dir)?;

@@ -24,7 +24,7 @@ const SPLIT_LOG_FILTER: &str = "error,trunk=info,trunk::processing::minify=error
 
 /// Build profile of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Profile {
+pub(crate) enum Profile {
     /// Fast to build: one module, without link-time optimization or wasm-opt.
     Dev,
     /// Like [`Self::Dev`], but optimized enough to play smoothly.
@@ -35,7 +35,7 @@ pub enum Profile {
 
 impl Profile {
     /// Name of the Cargo profile.
-    pub fn cargo_name(self) -> &'static str {
+    pub(crate) fn cargo_name(self) -> &'static str {
         match self {
             Self::Dev => "dev",
             Self::Served => "served",
@@ -44,13 +44,13 @@ impl Profile {
     }
 
     /// Directory in which Cargo leaves the modules.
-    pub fn modules_dir(self) -> PathBuf {
+    pub(crate) fn modules_dir(self) -> PathBuf {
         let name = if self == Self::Dev { "debug" } else { self.cargo_name() };
         paths::target().join(TARGET).join(name)
     }
 
     /// Output directory. A development build must not replace the release build in `dist/`.
-    pub fn output_dir(self) -> PathBuf {
+    pub(crate) fn output_dir(self) -> PathBuf {
         match self {
             Self::Dev => paths::root().join("target").join("dev-page"),
             Self::Served => paths::root().join("target").join("served-page"),
@@ -60,7 +60,7 @@ impl Profile {
 }
 
 /// Runs set-up, builds the page into `dist/` and prints its size.
-pub fn build() -> Result {
+pub(crate) fn build() -> Result {
     let wasm = prepare(Profile::Release)?;
     page(wasm, Profile::Release)?;
     print_sizes()?;
@@ -70,7 +70,7 @@ pub fn build() -> Result {
 }
 
 /// Runs set-up while the module compiles, and returns the compiler to use.
-pub fn prepare(profile: Profile) -> Result<WasmToolchain> {
+pub(crate) fn prepare(profile: Profile) -> Result<WasmToolchain> {
     let (wasm, module) = start(profile)?;
     // Trunk repeats the command and reports its errors.
     drop(module.wait(None));
@@ -106,7 +106,7 @@ fn precompile(wasm: WasmToolchain, profile: Profile) -> Result<Background> {
 }
 
 /// Builds the page for hosting, with its offline files, into the profile's output directory.
-pub fn page(wasm: WasmToolchain, profile: Profile) -> Result {
+pub(crate) fn page(wasm: WasmToolchain, profile: Profile) -> Result {
     if !page_command(wasm, profile)?.run_streaming()?.success {
         return Err(Error::from("the page failed to build"));
     }
@@ -153,7 +153,7 @@ fn split_tools() -> Result<String> {
 }
 
 /// Prints the raw and compressed size of the files in `dist/`.
-pub fn print_sizes() -> Result {
+pub(crate) fn print_sizes() -> Result {
     let output = Process::new("node")?
         .args(["--input-type=module", "--eval", SIZES_SCRIPT])
         .args([paths::dist()])

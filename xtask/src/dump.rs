@@ -25,7 +25,7 @@ const CALLS: [&str; 7] = [
 ];
 
 /// Writes one file for each scenario into `folder`. Without a `program`, it builds the command line.
-pub fn dump(folder: &str, program: Option<&str>) -> Result {
+pub(crate) fn dump(folder: &str, program: Option<&str>) -> Result {
     let program = match program {
         Some(program) => std::path::absolute(program)?,
         None => build()?,

@@ -3,7 +3,7 @@
 use crate::{Error, Result};
 
 /// The list of commands.
-pub const GENERAL: &str = "\
+pub(crate) const GENERAL: &str = "\
 Usage: cargo xtask COMMAND
 
   serve [OPTION...]         build the page and serve it on http://127.0.0.1:8080
@@ -246,7 +246,7 @@ this only if PATH has no trunk or another version of it, or if the page is built
 with Debian's compiler. `cargo xtask setup` reports when that is the case.";
 
 /// The help text of one command.
-pub fn for_command(command: &str) -> Result<&'static str> {
+pub(crate) fn for_command(command: &str) -> Result<&'static str> {
     match command {
         "setup" => Ok(SETUP),
         "serve" => Ok(SERVE),

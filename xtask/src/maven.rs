@@ -14,7 +14,7 @@ const DIGEST_BYTES: usize = 8;
 /// Returns the class path of the project in a directory. `name` labels the log.
 ///
 /// Maven runs only if these options and this `pom.xml` are new, or if a jar has been deleted.
-pub fn class_path(name: &str, project: &Path, options: &[String]) -> Result<String> {
+pub(crate) fn class_path(name: &str, project: &Path, options: &[String]) -> Result<String> {
     let mut hash = Hash::new();
     hash.update(fs::read(project.join("pom.xml"))?);
     hash.update(options.join(" "));

@@ -19,7 +19,7 @@ const SHIPPED: [&str; 5] =
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// Runs set-up, builds the release tarball and prints its path.
-pub fn package() -> Result {
+pub(crate) fn package() -> Result {
     let tarball = build(setup::for_page(Profile::Release)?, Profile::Release)?;
     println!("\n{} ({} KiB)", tarball.display(), fs::metadata(&tarball)?.len() / 1024);
     Ok(())
@@ -27,7 +27,7 @@ pub fn package() -> Result {
 
 /// Tests a development tarball against the command line. Both reuse the crates that the native and
 /// the wasm tests have compiled.
-pub fn test(wasm: WasmToolchain) -> Result<Output> {
+pub(crate) fn test(wasm: WasmToolchain) -> Result<Output> {
     let tarball = build(wasm, Profile::Dev)?;
     // `cargo build` would select other features than the tests did, and recompile.
     run(Process::new("cargo")?.args(["test", "--workspace", "--test", "cli", "--no-run"]))?;

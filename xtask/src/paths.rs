@@ -8,13 +8,13 @@ use std::path::{Path, PathBuf};
 use crate::{Error, Result};
 
 /// The repository root.
-pub fn root() -> &'static Path {
+pub(crate) fn root() -> &'static Path {
     let xtask = Path::new(env!("CARGO_MANIFEST_DIR"));
     xtask.parent().unwrap_or(xtask)
 }
 
 /// Output directory of the release build.
-pub fn dist() -> PathBuf {
+pub(crate) fn dist() -> PathBuf {
     root().join("dist")
 }
 
@@ -24,12 +24,12 @@ pub(crate) fn target() -> PathBuf {
 }
 
 /// Directory of the browser tests and the npm manifest.
-pub fn e2e() -> PathBuf {
+pub(crate) fn e2e() -> PathBuf {
     root().join("tests").join("e2e")
 }
 
 /// The user's cache directory: `$XDG_CACHE_HOME`, or the platform's default.
-pub fn user_cache() -> Result<PathBuf> {
+pub(crate) fn user_cache() -> Result<PathBuf> {
     let absolute = |name| env::var_os(name).map(PathBuf::from).filter(|path| path.is_absolute());
     if let Some(path) = absolute("XDG_CACHE_HOME") {
         return Ok(path);
@@ -44,7 +44,7 @@ pub fn user_cache() -> Result<PathBuf> {
 }
 
 /// Lockstep's cache directory, shared by all clones. Created on demand.
-pub fn cache() -> Result<PathBuf> {
+pub(crate) fn cache() -> Result<PathBuf> {
     let path = user_cache()?.join("lockstep");
     fs::create_dir_all(&path)?;
     Ok(path)
@@ -52,7 +52,7 @@ pub fn cache() -> Result<PathBuf> {
 
 /// Installation directory of the npm tools. Its name contains a hash of the manifest and the
 /// lock file, so only clones with identical versions share it.
-pub fn npm_tools() -> Result<PathBuf> {
+pub(crate) fn npm_tools() -> Result<PathBuf> {
     let mut hash = 0xcbf2_9ce4_8422_2325_u64; // FNV-1a
     for file in ["package.json", "package-lock.json"] {
         for byte in fs::read(e2e().join(file))? {
@@ -63,12 +63,12 @@ pub fn npm_tools() -> Result<PathBuf> {
 }
 
 /// Installation root for Cargo tools of which the user already has another version.
-pub fn private_cargo_root() -> Result<PathBuf> {
+pub(crate) fn private_cargo_root() -> Result<PathBuf> {
     Ok(cache()?.join("cargo"))
 }
 
 /// `$CARGO_HOME`, or its default.
-pub fn cargo_home() -> Result<PathBuf> {
+pub(crate) fn cargo_home() -> Result<PathBuf> {
     match env::var_os("CARGO_HOME") {
         Some(path) => Ok(path.into()),
         None => Ok(home()?.join(".cargo")),
@@ -76,7 +76,7 @@ pub fn cargo_home() -> Result<PathBuf> {
 }
 
 /// The `PATH` for child processes: the tools installed by set-up, then the user's `PATH`.
-pub fn search_path() -> Result<OsString> {
+pub(crate) fn search_path() -> Result<OsString> {
     let mut dirs =
         vec![private_cargo_root()?.join("bin"), npm_tools()?.join("node_modules").join(".bin")];
     // The rustup proxies must precede a system cargo and rustc, which ignore toolchain selection.
@@ -86,7 +86,7 @@ pub fn search_path() -> Result<OsString> {
 }
 
 /// Finds a program on the [`search_path`]. On Windows, tries the extensions in `PATHEXT`.
-pub fn which(program: impl AsRef<OsStr>) -> Result<Option<PathBuf>> {
+pub(crate) fn which(program: impl AsRef<OsStr>) -> Result<Option<PathBuf>> {
     Ok(which::which_in(program, Some(search_path()?), root()).ok())
 }
 

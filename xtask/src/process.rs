@@ -18,7 +18,7 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(15);
 const FAILURE_LOG_LINES: usize = 30;
 
 /// Exit status and output of a process.
-pub struct Output {
+pub(crate) struct Output {
     /// Whether the process exited successfully.
     pub success: bool,
     /// The output, in the order in which it arrived.
@@ -26,7 +26,7 @@ pub struct Output {
 }
 
 /// A running process whose output goes to a log file. It is killed when this is dropped.
-pub struct Background {
+pub(crate) struct Background {
     child: Child,
     /// The name of the log, which also labels the progress lines.
     name: String,
@@ -36,28 +36,28 @@ pub struct Background {
 
 impl Background {
     /// Whether the process is still running.
-    pub fn is_running(&mut self) -> Result<bool> {
+    pub(crate) fn is_running(&mut self) -> Result<bool> {
         Ok(self.exit_status()?.is_none())
     }
 
     /// Returns the exit status, or `None` while the process is running.
-    pub fn exit_status(&mut self) -> Result<Option<ExitStatus>> {
+    pub(crate) fn exit_status(&mut self) -> Result<Option<ExitStatus>> {
         Ok(self.child.try_wait()?)
     }
 
     /// Returns the process ID.
-    pub fn id(&self) -> u32 {
+    pub(crate) fn id(&self) -> u32 {
         self.child.id()
     }
 
     /// Returns the output so far.
-    pub fn output(&self) -> Result<String> {
+    pub(crate) fn output(&self) -> Result<String> {
         Ok(String::from_utf8_lossy(&fs::read(log_path(&self.name)?)?).into_owned())
     }
 
     /// Waits for the process to exit, printing periodic progress, and returns its output. A process
     /// that exceeds `timeout` is killed and reported as failed.
-    pub fn wait(mut self, timeout: Option<Duration>) -> Result<String> {
+    pub(crate) fn wait(mut self, timeout: Option<Duration>) -> Result<String> {
         let mut last_progress = Instant::now();
         let outcome = loop {
             match self.child.try_wait()? {
@@ -94,7 +94,7 @@ impl Drop for Background {
 }
 
 /// Builder for a child process.
-pub struct Process {
+pub(crate) struct Process {
     /// The program name as given, for messages.
     name: String,
     command: Command,
@@ -103,7 +103,7 @@ pub struct Process {
 impl Process {
     /// Prepares a program to run in the repository root, with [`paths::search_path`] as its
     /// `PATH` and without the variables that `cargo run` set for xtask itself.
-    pub fn new(program: impl AsRef<OsStr>) -> Result<Self> {
+    pub(crate) fn new(program: impl AsRef<OsStr>) -> Result<Self> {
         let program = program.as_ref();
         let path = paths::search_path()?;
         // On Windows, `Command` only tries `.exe` and would not find `npm.cmd`.
@@ -122,7 +122,7 @@ impl Process {
     }
 
     /// Like [`Process::new`], but the program yields the CPU to others where `nice` is installed.
-    pub fn at_low_priority(program: &str) -> Result<Self> {
+    pub(crate) fn at_low_priority(program: &str) -> Result<Self> {
         if paths::which("nice")?.is_none() {
             return Self::new(program);
         }
@@ -131,35 +131,35 @@ impl Process {
 
     /// Adds arguments.
     #[must_use]
-    pub fn args<S: AsRef<OsStr>>(mut self, args: impl IntoIterator<Item = S>) -> Self {
+    pub(crate) fn args<S: AsRef<OsStr>>(mut self, args: impl IntoIterator<Item = S>) -> Self {
         self.command.args(args);
         self
     }
 
     /// Sets an environment variable.
     #[must_use]
-    pub fn env(mut self, name: &str, value: impl AsRef<OsStr>) -> Self {
+    pub(crate) fn env(mut self, name: &str, value: impl AsRef<OsStr>) -> Self {
         self.command.env(name, value);
         self
     }
 
     /// Removes an environment variable.
     #[must_use]
-    pub fn env_remove(mut self, name: &str) -> Self {
+    pub(crate) fn env_remove(mut self, name: &str) -> Self {
         self.command.env_remove(name);
         self
     }
 
     /// Sets the working directory.
     #[must_use]
-    pub fn current_dir(mut self, dir: &Path) -> Self {
+    pub(crate) fn current_dir(mut self, dir: &Path) -> Self {
         self.command.current_dir(dir);
         self
     }
 
     /// Runs the process silently and returns its trimmed standard output. A missing program
     /// counts as a failure with empty output.
-    pub fn capture(mut self) -> Output {
+    pub(crate) fn capture(mut self) -> Output {
         match self.command.output() {
             Ok(output) => Output {
                 success: output.status.success(),
@@ -170,13 +170,13 @@ impl Process {
     }
 
     /// Runs the process silently and returns its exit status and both output streams.
-    pub fn output(mut self) -> Result<std::process::Output> {
+    pub(crate) fn output(mut self) -> Result<std::process::Output> {
         self.command.stdout(Stdio::piped()).stderr(Stdio::piped());
         Ok(self.spawn()?.wait_with_output()?)
     }
 
     /// Runs the process, printing both output streams and returning a copy of them.
-    pub fn run_streaming(mut self) -> Result<Output> {
+    pub(crate) fn run_streaming(mut self) -> Result<Output> {
         println!("$ {}", self.command_line());
         self.command.stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = self.spawn()?;
@@ -192,13 +192,13 @@ impl Process {
     }
 
     /// Runs the process attached to the terminal and returns whether it succeeded.
-    pub fn run_interactive(mut self) -> Result<bool> {
+    pub(crate) fn run_interactive(mut self) -> Result<bool> {
         self.command.stdin(Stdio::inherit());
         Ok(self.spawn()?.wait()?.success())
     }
 
     /// Starts the process with its output in the log file `name`.
-    pub fn run_in_background(mut self, name: &str) -> Result<Background> {
+    pub(crate) fn run_in_background(mut self, name: &str) -> Result<Background> {
         let file = File::create(log_path(name)?)?;
         // A tool's backtrace would push its error message out of the log tail.
         self.command.env("RUST_BACKTRACE", "0");
@@ -213,7 +213,7 @@ impl Process {
 
     /// Hands the terminal over to the process. On Unix it replaces xtask, so it receives
     /// Ctrl-C directly.
-    pub fn exec(mut self) -> Result {
+    pub(crate) fn exec(mut self) -> Result {
         self.command.stdin(Stdio::inherit());
         let line = self.command_line();
         #[cfg(unix)]
@@ -229,13 +229,13 @@ impl Process {
 
     /// Runs the process with its output in the log file `name`, printing periodic progress.
     /// A process that exceeds `timeout` is killed and reported as failed.
-    pub fn run_logged(self, name: &str, timeout: Option<Duration>) -> Result {
+    pub(crate) fn run_logged(self, name: &str, timeout: Option<Duration>) -> Result {
         self.run_in_background(name)?.wait(timeout)?;
         Ok(())
     }
 
     /// The command line, quoted for a POSIX shell.
-    pub fn command_line(&self) -> String {
+    pub(crate) fn command_line(&self) -> String {
         let words = std::iter::once(OsStr::new(&self.name)).chain(self.command.get_args());
         words.map(|word| shell_quote(&word.to_string_lossy())).collect::<Vec<_>>().join(" ")
     }
@@ -247,14 +247,14 @@ impl Process {
 }
 
 /// Returns the path of a log file, and creates its directory.
-pub fn log_path(name: &str) -> Result<PathBuf> {
+pub(crate) fn log_path(name: &str) -> Result<PathBuf> {
     let dir = paths::cache()?.join("logs");
     fs::create_dir_all(&dir)?;
     Ok(dir.join(format!("{name}.log")))
 }
 
 /// Formats a duration as `1.2 s` or `2 min 05 s`.
-pub fn format_duration(duration: Duration) -> String {
+pub(crate) fn format_duration(duration: Duration) -> String {
     let secs = duration.as_secs();
     if secs < 60 {
         format!("{:.1} s", duration.as_secs_f64())
@@ -264,7 +264,7 @@ pub fn format_duration(duration: Duration) -> String {
 }
 
 /// Quotes a word for a POSIX shell, if necessary.
-pub fn shell_quote(word: &str) -> String {
+pub(crate) fn shell_quote(word: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_=./:,@+%".contains(c);
     if !word.is_empty() && word.chars().all(plain) {
         word.to_owned()

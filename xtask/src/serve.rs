@@ -23,14 +23,14 @@ const USAGE: &str = "usage: cargo xtask serve [--dev | --release] [--port N]";
 const OUTPUT_DIR: &str = "target/serve";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Options {
+pub(crate) struct Options {
     port: u16,
     profile: Profile,
 }
 
 impl Options {
     /// Parses `[--dev | --release] [--port N]`.
-    pub fn parse(args: &[&str]) -> Result<Self> {
+    pub(crate) fn parse(args: &[&str]) -> Result<Self> {
         let mut options = Self { port: DEFAULT_PORT, profile: Profile::Served };
         let mut args = args.iter();
         while let Some(arg) = args.next() {
@@ -46,7 +46,7 @@ impl Options {
 }
 
 /// Builds the page and serves it until Ctrl-C.
-pub fn serve(options: Options) -> Result {
+pub(crate) fn serve(options: Options) -> Result {
     let Options { port, profile } = options;
     check_port_is_free(port)?;
     let wasm = build::prepare(profile)?;
@@ -56,7 +56,7 @@ pub fn serve(options: Options) -> Result {
 
 /// Starts `trunk serve` with the default build on a free port, and waits until it serves the
 /// page. Returns the server and its URL. Trunk runs as it does for a user without Node.js.
-pub fn start_for_tests(wasm: WasmToolchain) -> Result<(Background, String)> {
+pub(crate) fn start_for_tests(wasm: WasmToolchain) -> Result<(Background, String)> {
     let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
     let trunk = trunk_serve(wasm, Profile::Served, address.port(), "target/serve-test")?
         .env("PATH", path_without_node()?)

@@ -7,11 +7,11 @@ use crate::suite::Scope;
 use crate::{Error, Result};
 
 /// Duration of the random runs without `--minutes`.
-pub const DEFAULT_MINUTES: u32 = 10;
+pub(crate) const DEFAULT_MINUTES: u32 = 10;
 
 /// Runs the analysis tests without sampling, then random simulations for `minutes`. A failed
 /// random run prints its seed and the path of a scenario file that reproduces it.
-pub fn soak(minutes: u32) -> Result<ExitCode> {
+pub(crate) fn soak(minutes: u32) -> Result<ExitCode> {
     println!("== analysis tests, without sampling");
     let analysis = cargo_test("analysis::")?.args(["--", "--include-ignored"]).run_streaming()?;
     println!("\n== random runs for {minutes} min");
@@ -31,7 +31,7 @@ fn cargo_test(area: &str) -> Result<Process> {
 }
 
 /// Parses `[--minutes N]`.
-pub fn parse_minutes(args: &[&str]) -> Result<u32> {
+pub(crate) fn parse_minutes(args: &[&str]) -> Result<u32> {
     match args {
         [] => Ok(DEFAULT_MINUTES),
         ["--minutes", number] => match number.parse() {

@@ -19,7 +19,7 @@ const BASE: &str = "/lockstep/";
 const READ_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Serves a directory until xtask exits and returns its URL.
-pub fn start(dir: PathBuf) -> Result<String> {
+pub(crate) fn start(dir: PathBuf) -> Result<String> {
     if !dir.join("index.html").is_file() {
         return Err(Error(format!("{} contains no page: run `cargo xtask build`", dir.display())));
     }

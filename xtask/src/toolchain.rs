@@ -7,20 +7,20 @@ use crate::process::Process;
 use crate::Result;
 
 /// Compilation target of the page.
-pub const TARGET: &str = "wasm32-unknown-unknown";
+pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
 
 /// Name under which Debian's compiler is linked into rustup.
-pub const DEBIAN: &str = "debian";
+pub(crate) const DEBIAN: &str = "debian";
 
 /// Directory in which Debian's compiler looks for the wasm32 libraries.
-pub const DEBIAN_LIBRARIES: &str = "/usr/lib/rustlib/wasm32-unknown-unknown/lib";
+pub(crate) const DEBIAN_LIBRARIES: &str = "/usr/lib/rustlib/wasm32-unknown-unknown/lib";
 
 /// Stamp file recording which compiler version built the standard library.
-pub const VERSION_STAMP: &str = "built-for.txt";
+pub(crate) const VERSION_STAMP: &str = "built-for.txt";
 
 /// The compiler that builds the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum WasmToolchain {
+pub(crate) enum WasmToolchain {
     /// The toolchain used for native builds has the target.
     Native,
     /// Only Debian's compiler has the target.
@@ -29,7 +29,7 @@ pub enum WasmToolchain {
 
 impl WasmToolchain {
     /// Finds an installed compiler that has the target.
-    pub fn detect() -> Result<Option<Self>> {
+    pub(crate) fn detect() -> Result<Option<Self>> {
         if native_has_target()? {
             return Ok(Some(Self::Native));
         }
@@ -38,7 +38,7 @@ impl WasmToolchain {
 
     /// Makes a process use this compiler.
     #[must_use]
-    pub fn configure(self, process: Process) -> Process {
+    pub(crate) fn configure(self, process: Process) -> Process {
         match self.toolchain() {
             None => process,
             Some(name) => process.env("RUSTUP_TOOLCHAIN", name).env_remove("RUSTC"),
@@ -46,7 +46,7 @@ impl WasmToolchain {
     }
 
     /// The value for `RUSTUP_TOOLCHAIN`, if one is needed.
-    pub fn toolchain(self) -> Option<&'static str> {
+    pub(crate) fn toolchain(self) -> Option<&'static str> {
         match self {
             Self::Native => None,
             Self::Debian => Some(DEBIAN),
@@ -55,7 +55,7 @@ impl WasmToolchain {
 }
 
 /// The full version of Debian's compiler; empty if there is none.
-pub fn debian_version() -> Result<String> {
+pub(crate) fn debian_version() -> Result<String> {
     Ok(Process::new("/usr/bin/rustc")?.args(["-vV"]).capture().text)
 }
 

@@ -10,13 +10,13 @@ use crate::process::Process;
 use crate::{labs, paths, setup, Error, Result};
 
 /// The environment variable that asks for a build for hosting, whatever the profile.
-pub const FOR_HOSTING: &str = "LOCKSTEP_FOR_HOSTING";
+pub(crate) const FOR_HOSTING: &str = "LOCKSTEP_FOR_HOSTING";
 
 /// The element of `index.html` in which the application replaces the loading screen.
 const APP_ELEMENT: &str = r#"<div id="app">"#;
 
 /// Fails before anything is compiled if the build could not be finished.
-pub fn pre_build() -> Result {
+pub(crate) fn pre_build() -> Result {
     if is_for_hosting() {
         setup::check_node()?;
     }
@@ -24,7 +24,7 @@ pub fn pre_build() -> Result {
 }
 
 /// Completes the page in trunk's staging directory.
-pub fn post_build() -> Result {
+pub(crate) fn post_build() -> Result {
     let staging = env::var_os("TRUNK_STAGING_DIR").ok_or("only trunk can run this hook")?;
 
     // First, so that the offline copy and the single file include the archives.

@@ -1,22 +1,22 @@
 //! Pinned tool versions.
 
 /// Builds, bundles and serves the page.
-pub const TRUNK: &str = "0.21.14";
+pub(crate) const TRUNK: &str = "0.21.14";
 
 /// Generates the JavaScript bindings; must equal the version of the crate.
-pub const WASM_BINDGEN: &str = "0.2.130";
+pub(crate) const WASM_BINDGEN: &str = "0.2.130";
 
 /// Splits the page's module; must understand the marks of the crate `wasm_split_helpers`.
 pub(crate) const WASM_SPLIT: &str = "0.2.4";
 
 /// Oldest binaryen release whose native `wasm-opt` is used instead of the one from npm.
-pub const WASM_OPT_NATIVE_MIN: u32 = 121;
+pub(crate) const WASM_OPT_NATIVE_MIN: u32 = 121;
 
 /// Major and minor number of the oldest supported version of Node.js.
-pub const NODE_MIN: (u32, u32) = (20, 19);
+pub(crate) const NODE_MIN: (u32, u32) = (20, 19);
 
 /// Whether the output of `node --version` names a supported version; `None` if it names none.
-pub fn is_supported_node(version: &str) -> Option<bool> {
+pub(crate) fn is_supported_node(version: &str) -> Option<bool> {
     let mut numbers = version.strip_prefix('v')?.split('.').map(|number| number.parse().ok());
     Some((numbers.next()??, numbers.next()??) >= NODE_MIN)
 }

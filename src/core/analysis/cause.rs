@@ -271,7 +271,7 @@ pub enum Cause {
 
 impl Cause {
     /// Returns the stable name used in JSON.
-    pub fn code(&self) -> &'static str {
+    pub(crate) fn code(&self) -> &'static str {
         match self {
             Self::SeveralProducers { .. } => "multiple-producers",
             Self::SeveralThreads { .. } => "multiple-sender-threads",

@@ -114,7 +114,7 @@ impl Iterator for Newest<'_> {
 
 impl Newest<'_> {
     /// Collects the indices, oldest first.
-    pub fn oldest_first(self) -> Vec<u32> {
+    pub(crate) fn oldest_first(self) -> Vec<u32> {
         let mut all: Vec<u32> = self.collect();
         all.reverse();
         all
@@ -216,11 +216,6 @@ impl FactIndex {
         self.newest_of(msg, count).oldest_first()
     }
 
-    /// Returns the facts about a consumer among the first `count` facts, oldest first.
-    pub fn client(&self, client: ClientId, count: usize) -> Vec<u32> {
-        self.newest_of_client(client, count).oldest_first()
-    }
-
     /// Returns the facts about a queue among the first `count` facts, oldest first.
     pub fn queue(&self, queue: MessageQueue, count: usize) -> Vec<u32> {
         self.newest_of_queue(queue, count).oldest_first()
@@ -263,7 +258,7 @@ impl FactIndex {
 
     /// Returns the fact that records a journal command's result, if it is among the first `count`
     /// facts.
-    pub fn command(&self, index: u32, count: usize) -> Option<u32> {
+    pub(crate) fn command(&self, index: u32, count: usize) -> Option<u32> {
         self.commands.get(&index).copied().filter(|fact| (*fact as usize) < count)
     }
 }

@@ -109,7 +109,7 @@ pub enum RootCause {
 
 impl RootCause {
     /// Returns the rule involved in this root cause.
-    pub fn rule(&self) -> Rule {
+    pub(crate) fn rule(&self) -> Rule {
         match self {
             Self::RoundRobin { .. }
             | Self::ManyInRequest { .. }

@@ -44,7 +44,7 @@ pub enum StepView {
 
 impl StepView {
     /// Whether the view describes one message, queue or consumer.
-    pub fn needs_subject(&self) -> bool {
+    pub(crate) fn needs_subject(&self) -> bool {
         matches!(self, Self::Why | Self::Inspect)
     }
 

@@ -17,7 +17,7 @@ mod program;
 mod syntax;
 mod warning;
 
-pub use compile::{compile, load, missing_translations, DEFAULT_SEED, MARGIN_MS};
+pub use compile::{compile, load, missing_translations, MARGIN_MS};
 pub use diagnostic::{Diagnostic, DiagnosticKind, Expected, Fix};
 pub use edit::completion::{completions, marks, Completion, Mark, MarkKind};
 pub use edit::diff::{changed_statements, StatementChange};
@@ -44,8 +44,7 @@ pub use presentation::{
     Subject,
 };
 pub use print::{
-    print_command, print_commands, print_rolling_restart, print_setting, say_behind,
-    CommandStatement,
+    print_command, print_commands, print_rolling_restart, say_behind, CommandStatement,
 };
 pub use program::{Ask, Beat, Choice, Expectation, Framing, Goal, Lang, Planned, Program, Text};
 pub use syntax::action::{

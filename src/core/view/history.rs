@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::pop::PopFact;
 
 /// Sampling interval of the backlog; changes within it share one sample.
-pub const SAMPLE_MS: Ms = 500;
+pub(crate) const SAMPLE_MS: Ms = 500;
 
 /// Backlog thresholds of the shades of a strip; the last step is unbounded.
 pub const STEPS: [i64; 6] = [0, 10, 50, 100, 200, 500];
@@ -24,7 +24,7 @@ pub struct Run {
 }
 
 /// Returns the index in [`STEPS`] for a backlog.
-pub fn step(waiting: i64) -> usize {
+pub(crate) fn step(waiting: i64) -> usize {
     STEPS.partition_point(|from| *from <= waiting).saturating_sub(1)
 }
 
@@ -196,12 +196,12 @@ impl History {
     }
 
     /// Returns the time of a message's first failure in a queue.
-    pub fn failing_since(&self, queue: MessageQueue, msg: MsgId) -> Option<Ms> {
+    pub(crate) fn failing_since(&self, queue: MessageQueue, msg: MsgId) -> Option<Ms> {
         self.failing.get((queue, msg)).copied()
     }
 
     /// Returns the time at which a consumer terminated or hung.
-    pub fn ended_at(&self, client: ClientId) -> Option<Ms> {
+    pub(crate) fn ended_at(&self, client: ClientId) -> Option<Ms> {
         self.ended.get(client).copied()
     }
 
@@ -264,13 +264,13 @@ impl History {
     }
 
     /// Returns the number of a producer's failed sends up to `now_ms`.
-    pub fn failed(&self, producer: ProducerId, now_ms: Ms) -> u32 {
+    pub(crate) fn failed(&self, producer: ProducerId, now_ms: Ms) -> u32 {
         let failed = self.failed.get(producer);
         failed.map_or(0, |all| all.partition_point(|at_ms| *at_ms <= now_ms) as u32)
     }
 
     /// Returns the number of a producer's sends that a proxy rejected up to `now_ms`.
-    pub fn refused(&self, producer: ProducerId, now_ms: Ms) -> u32 {
+    pub(crate) fn refused(&self, producer: ProducerId, now_ms: Ms) -> u32 {
         let refused = self.refused.get(producer);
         refused.map_or(0, |all| all.partition_point(|at_ms| *at_ms <= now_ms) as u32)
     }
@@ -292,7 +292,7 @@ impl History {
 
     /// Returns the intervals of constant backlog step in a time range. Without a group, all stored
     /// messages count as backlog.
-    pub fn runs(
+    pub(crate) fn runs(
         &self,
         group: Option<GroupId>,
         queue: MessageQueue,

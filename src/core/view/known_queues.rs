@@ -8,7 +8,11 @@ use lockstep_sim::world::World;
 
 /// Returns the writable queues in selector order. A classic client has them from its last name
 /// server poll; for gRPC the proxy selects from its own route cache.
-pub fn known_queues(world: &World, producer: &Producer, topic: TopicId) -> Rc<[MessageQueue]> {
+pub(crate) fn known_queues(
+    world: &World,
+    producer: &Producer,
+    topic: TopicId,
+) -> Rc<[MessageQueue]> {
     let shared = &world.shared;
     let proxy = producer.speaks_to(shared).filter(|_| producer.is_grpc(shared));
     let known = match proxy {

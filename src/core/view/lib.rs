@@ -4,11 +4,10 @@
 pub mod actions;
 pub mod charts;
 pub mod client_log;
-pub mod commit_log;
 pub mod compare;
 pub mod history;
 pub mod itinerary;
-pub mod known_queues;
+pub(crate) mod known_queues;
 pub mod legend_states;
 pub mod lifecycle;
 pub mod log;
@@ -18,6 +17,7 @@ pub mod order;
 pub mod overview;
 pub mod pool;
 pub mod routing;
+pub mod scheduled;
 pub mod sequence;
 pub mod stage;
 #[cfg(test)]

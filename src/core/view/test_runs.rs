@@ -7,7 +7,7 @@ use crate::history::History;
 use crate::stage::{project, Options, StageView};
 
 /// Runs a scenario up to `at_ms`.
-pub fn session(text: &str, at_ms: Ms) -> Session {
+pub(crate) fn session(text: &str, at_ms: Ms) -> Session {
     let program = lockstep_scenario::load(text).unwrap_or_else(|p| panic!("{text}\n{p:?}"));
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(at_ms);
@@ -15,7 +15,7 @@ pub fn session(text: &str, at_ms: Ms) -> Session {
 }
 
 /// Projects the session's present for a consumer group.
-pub fn stage(session: &Session, group: usize) -> StageView {
+pub(crate) fn stage(session: &Session, group: usize) -> StageView {
     let (world, mut history) = (session.world(), History::default());
     let group_of = |client: ClientId| world.clients.get(client.index()).map(|c| c.group());
     history.update(session.facts(), 1, &group_of);
@@ -33,7 +33,7 @@ pub fn stage(session: &Session, group: usize) -> StageView {
 }
 
 /// Returns the message with a label.
-pub fn message(session: &Session, label: &str) -> MsgId {
+pub(crate) fn message(session: &Session, label: &str) -> MsgId {
     let shared = &session.world().shared;
     let mut all = (0..shared.messages.len() as u32).map(MsgId);
     all.find(|msg| shared.label(*msg).to_string() == label).unwrap_or_else(|| panic!("no {label}"))

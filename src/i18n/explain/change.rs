@@ -21,9 +21,6 @@ crate::catalogue! {
         blocking_queue = "Block the whole queue, as the open-source broker does (`blocking queue`)", "阻塞整个队列，即开源 Broker 的行为（`blocking queue`）";
         then = ", then ", "，然后";
         and_then = "; ", "；";
-        attempt = "Preview fixes", "预览修复方案";
-        none = "None of the tested changes reduces the wait.", "已尝试的修改都无法缩短等待时间。";
-        carry_out = "Apply now", "立即执行";
         price_auto_commit = "Trade-off: with autoCommit on, ROLLBACK counts as success, so messages that the listener rolls back are still acknowledged.", "代价：开启 autoCommit 后 ROLLBACK 被视为成功，监听器回滚的消息仍会被确认。";
         price_order = "Trade-off: ordering is not guaranteed for message groups that move to another queue.", "代价：消息组一旦被映射到其他队列，组内消息的顺序就无法保证。";
         never = "Without this change, the wait would last at least another ten minutes.", "若不修改，至少还要等待十分钟。";

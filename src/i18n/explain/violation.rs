@@ -13,8 +13,6 @@ crate::catalogue! {
         upwards = "Read from the bottom up: each event caused the one above it.", "请从下往上阅读：每个事件都是其上方事件的起因。";
         two_met = "This violation results from two chains of events. Breaking either chain prevents it.", "该问题由两条因果链共同导致，消除任意一条即可避免。";
         guilty = "root cause", "根本原因";
-        would_keep = "How to prevent this violation", "如何避免该问题";
-        nothing_keeps = "None of the tested changes prevents this violation.", "已尝试的修改都无法避免该问题。";
     }
     with {
         order_handled(later: &str, earlier: &str) = "Processing of {later} started before {earlier} was fully processed.", "{earlier} 尚未处理完成，{later} 就已开始处理。";

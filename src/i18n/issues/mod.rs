@@ -84,7 +84,7 @@ impl Speaker<'_> {
     }
 
     /// Returns the totals of an issue's symptoms over all consumer groups.
-    pub fn issue_total(&self, issue: &Finding) -> Option<String> {
+    pub(crate) fn issue_total(&self, issue: &Finding) -> Option<String> {
         let mut amounts = Vec::new();
         for kind in SymptomKind::ALL {
             let own = issue.symptoms.iter().filter(|one| one.kind == *kind);
@@ -213,7 +213,7 @@ impl Speaker<'_> {
     }
 
     /// Returns the sentences that describe one example of an issue, and its cause.
-    pub fn issue_example(&self, issue: &Finding) -> Vec<String> {
+    pub(crate) fn issue_example(&self, issue: &Finding) -> Vec<String> {
         let example = issue.example.iter().map(|one| self.example(one));
         example.chain([self.issue_cause(issue)]).collect()
     }
@@ -231,7 +231,7 @@ impl Speaker<'_> {
     }
 
     /// Describes the replays that confirm the cause of an issue. `quoted` looks up source lines.
-    pub fn issue_checks(
+    pub(crate) fn issue_checks(
         &self,
         issue: &Finding,
         journal: &[(Ms, Command)],
@@ -243,7 +243,7 @@ impl Speaker<'_> {
     }
 
     /// Returns a sentence if no remedy prevents the symptoms of an issue whose changes were replayed.
-    pub fn no_remedy(&self, issue: &Finding) -> Option<String> {
+    pub(crate) fn no_remedy(&self, issue: &Finding) -> Option<String> {
         let text = IssueText(self.locale);
         let tried = match issue.ineffective.as_ref()?.len() {
             0 => text.nothing_to_try().to_owned(),

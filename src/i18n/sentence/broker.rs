@@ -13,12 +13,12 @@ use crate::log_broker::BrokerLog;
 
 impl Speaker<'_> {
     /// Returns the name of a broker.
-    pub fn broker(&self, broker: BrokerId) -> &str {
+    pub(crate) fn broker(&self, broker: BrokerId) -> &str {
         self.party(Party::Broker(broker))
     }
 
     /// Returns the name of a topic.
-    pub fn topic(&self, topic: TopicId) -> &str {
+    pub(crate) fn topic(&self, topic: TopicId) -> &str {
         &self.world.shared.names.topics[topic.index()].name
     }
 

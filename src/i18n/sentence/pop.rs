@@ -10,7 +10,7 @@ use crate::log_pop::PopLog;
 
 impl Speaker<'_> {
     /// Returns the name of a proxy.
-    pub fn proxy(&self, proxy: ProxyId) -> &str {
+    pub(crate) fn proxy(&self, proxy: ProxyId) -> &str {
         self.party(Party::Proxy(proxy))
     }
 

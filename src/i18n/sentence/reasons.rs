@@ -106,7 +106,7 @@ impl Speaker<'_> {
 }
 
 /// Returns RocketMQ's name for a topic type.
-pub fn type_name(kind: TopicType) -> &'static str {
+pub(crate) fn type_name(kind: TopicType) -> &'static str {
     match kind {
         TopicType::Normal => "NORMAL",
         TopicType::Fifo => "FIFO",

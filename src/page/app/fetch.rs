@@ -20,12 +20,12 @@ pub(super) struct LatestRequest {
 
 impl LatestRequest {
     /// Invalidates the requests in flight.
-    pub fn forget(&self) {
+    pub(crate) fn forget(&self) {
         self.number.set(self.number.get().wrapping_add(1));
         self.is_pending.set(false);
     }
 
-    pub fn is_pending(&self) -> bool {
+    pub(crate) fn is_pending(&self) -> bool {
         self.is_pending.get()
     }
 

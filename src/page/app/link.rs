@@ -29,7 +29,7 @@ use crate::state::msg::{Against, Start, With};
 
 /// A parsed URL fragment.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Link {
+pub(crate) struct Link {
     /// The scenario.
     pub what: What,
     /// Start position; `None` plays from the beginning.
@@ -40,7 +40,7 @@ pub struct Link {
 
 /// The scenario that a link refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What {
+pub(crate) enum What {
     /// A lesson, by its id.
     Lesson(Rc<str>),
     /// An inline scenario source.
@@ -55,7 +55,7 @@ pub enum What {
 
 /// The browser history entry that a URL is written to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Entry {
+pub(crate) enum Entry {
     /// A new entry (`pushState`); Back returns to the previous scenario.
     New,
     /// The current entry (`replaceState`).
@@ -80,7 +80,7 @@ impl Link {
     const DAMAGED: Self = Self { what: What::Damaged, at: None, with: None };
 
     /// Parses the link in the page's URL.
-    pub fn of_page() -> Option<Self> {
+    pub(crate) fn of_page() -> Option<Self> {
         let window = web_sys::window()?;
         let hash = window.location().hash().ok()?;
         if is_embedded() {
@@ -112,13 +112,13 @@ impl Link {
     }
 
     /// Returns the page's raw URL fragment, including the `#`.
-    pub fn written() -> String {
+    pub(crate) fn written() -> String {
         let hash = web_sys::window().and_then(|window| window.location().hash().ok());
         hash.unwrap_or_default()
     }
 
     /// Whether the link names no scenario.
-    pub fn is_nothing(&self) -> bool {
+    pub(crate) fn is_nothing(&self) -> bool {
         self.what == What::Nothing
     }
 
@@ -165,7 +165,7 @@ impl Link {
     }
 
     /// Whether both links name the same scenario and comparison, ignoring the time.
-    pub fn is_beside(&self, other: &Self) -> bool {
+    pub(crate) fn is_beside(&self, other: &Self) -> bool {
         (&self.what, &self.with) == (&other.what, &other.with)
     }
 
@@ -219,12 +219,12 @@ impl Link {
 
     /// Pushes a history entry for the chosen lesson, so that a reload reopens it and Back returns
     /// to the previous scenario.
-    pub fn show(id: &str) {
+    pub(crate) fn show(id: &str) {
         write(Entry::New, &format!("s={id}"));
     }
 
     /// Writes this link to the page's URL unless it is already there.
-    pub fn keep(&self, entry: Entry) {
+    pub(crate) fn keep(&self, entry: Entry) {
         self.keep_for(entry, false, "");
     }
 
@@ -252,14 +252,14 @@ impl Link {
     }
 
     /// Pushes a copy of the current history entry.
-    pub fn again() {
+    pub(crate) fn again() {
         let Some(history) = writable_history() else { return };
         let state = history.state().unwrap_or(JsValue::NULL);
         let _ = history.push_state_with_url(&state, "", None);
     }
 
     /// Creates the link to a scenario, or to `written`, its source with manual actions included.
-    pub fn of(
+    pub(crate) fn of(
         scenario: &Scenario,
         written: Option<&str>,
         at: Option<Ms>,
@@ -274,7 +274,7 @@ impl Link {
     }
 
     /// Returns the page's absolute URL with this link as its fragment.
-    pub fn address(&self) -> Option<String> {
+    pub(crate) fn address(&self) -> Option<String> {
         let page = web_sys::window()?.location().href().ok()?;
         Some(format!("{}#{}", page.split('#').next().unwrap_or_default(), self.print()))
     }

@@ -1,17 +1,17 @@
 //! The root component, which owns the session and performs all state changes. Views send it
 //! `crate::state::msg::Msg`s and read `crate::state::frame::Frame`s.
 
-pub mod actions;
+pub(crate) mod actions;
 mod build_frame;
 pub(crate) mod chunk;
-pub mod comparison;
+pub(crate) mod comparison;
 mod component;
 mod course;
 mod effects;
 mod embed;
 mod fetch;
 mod focus_view;
-pub mod link;
+pub(crate) mod link;
 mod linked_panel;
 mod persistence;
 mod playground;
@@ -29,10 +29,10 @@ mod worker;
 
 use component::Root;
 
-pub use worker::run_worker_job;
+pub(crate) use worker::run_worker_job;
 
 /// Mounts the application in the `#app` element.
-pub fn mount() {
+pub(crate) fn mount() {
     crate::platform::panic::watch();
     let root = web_sys::window().and_then(|window| window.document()?.get_element_by_id("app"));
     if let Some(root) = root {

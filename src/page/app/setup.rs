@@ -26,7 +26,7 @@ pub(super) struct SetupState {
 }
 
 impl SetupState {
-    pub fn new(send: Callback<Request>) -> Self {
+    pub(crate) fn new(send: Callback<Request>) -> Self {
         Self { shows_setup: false, shows_requests: false, recorded: None, opened: None, send }
     }
 }

@@ -53,7 +53,7 @@ pub(super) struct ViewState {
 
 impl ViewState {
     /// Handles the messages that affect only UI state. Returns whether to render.
-    pub fn act(&mut self, msg: Msg) -> bool {
+    pub(crate) fn act(&mut self, msg: Msg) -> bool {
         match msg {
             Msg::Hover(subject) if self.hover == subject => return false,
             Msg::Resized(width, height) if self.size == (width, height) => return false,

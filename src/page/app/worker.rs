@@ -8,7 +8,7 @@ use crate::state::job::{Job, Report};
 const PROGRESS_MS: f64 = 100.0;
 
 /// Starts the job that this worker was started with. Returns false in the page, which has none.
-pub fn run_worker_job() -> bool {
+pub(crate) fn run_worker_job() -> bool {
     let Some(job) = EncodedJob::own() else { return false };
     wasm_bindgen_futures::spawn_local(async move {
         match chunk::load().await {

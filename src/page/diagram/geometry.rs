@@ -1,11 +1,11 @@
 //! Points, rectangles and polylines.
 
 /// The centre of a token.
-pub type Point = (f64, f64);
+pub(crate) type Point = (f64, f64);
 
 /// A rectangle.
 #[derive(Clone, Copy, Debug, PartialEq, Default)]
-pub struct Rect {
+pub(crate) struct Rect {
     /// Left edge.
     pub x: f64,
     /// Upper edge.
@@ -18,17 +18,17 @@ pub struct Rect {
 
 impl Rect {
     /// Right edge.
-    pub fn right(&self) -> f64 {
+    pub(crate) fn right(&self) -> f64 {
         self.x + self.w
     }
 
     /// Lower edge.
-    pub fn bottom(&self) -> f64 {
+    pub(crate) fn bottom(&self) -> f64 {
         self.y + self.h
     }
 
     /// Returns the rectangle expanded by `by` on each side.
-    pub fn grown(&self, by: f64) -> Self {
+    pub(crate) fn grown(&self, by: f64) -> Self {
         Self { x: self.x - by, y: self.y - by, w: self.w + 2.0 * by, h: self.h + 2.0 * by }
     }
 
@@ -37,7 +37,7 @@ impl Rect {
     }
 
     /// Vertical centre.
-    pub fn middle(&self) -> f64 {
+    pub(crate) fn middle(&self) -> f64 {
         self.y + self.h / 2.0
     }
 }
@@ -62,12 +62,12 @@ pub(crate) fn ease(share: f64) -> f64 {
 }
 
 /// Returns the length of a path.
-pub fn length(path: &[Point]) -> f64 {
+pub(crate) fn length(path: &[Point]) -> f64 {
     path.windows(2).map(|w| (w[1].0 - w[0].0).hypot(w[1].1 - w[0].1)).sum()
 }
 
 /// Returns the point at a fraction of a path, and the index of its segment.
-pub fn along(path: &[Point], share: f64) -> (Point, usize) {
+pub(crate) fn along(path: &[Point], share: f64) -> (Point, usize) {
     let mut left = length(path) * share.clamp(0.0, 1.0);
     for (leg, w) in path.windows(2).enumerate() {
         let step = (w[1].0 - w[0].0).hypot(w[1].1 - w[0].1);

@@ -6,7 +6,7 @@ use lockstep_view::stage::{LaneView, StageView};
 
 /// An arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Arrow {
+pub(crate) enum Arrow {
     /// To the queue above.
     Up,
     /// To the queue below.
@@ -19,7 +19,7 @@ pub enum Arrow {
 
 impl Arrow {
     /// Parses a `KeyboardEvent.key` value.
-    pub fn of_key(key: &str) -> Option<Self> {
+    pub(crate) fn of_key(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowUp" => Self::Up,
             "ArrowDown" => Self::Down,
@@ -32,7 +32,7 @@ impl Arrow {
 
 /// Returns the selection after an arrow key. Without a selection in a lane, returns the first
 /// queue.
-pub fn moved(view: &StageView, selection: Option<Subject>, arrow: Arrow) -> Option<Subject> {
+pub(crate) fn moved(view: &StageView, selection: Option<Subject>, arrow: Arrow) -> Option<Subject> {
     let lanes = &view.lanes;
     let queue = |lane: Option<&LaneView>| lane.map(|lane| Subject::Queue(lane.queue));
     let Some((lane, slot)) = place(view, selection) else { return queue(lanes.first()) };

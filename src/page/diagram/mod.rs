@@ -5,8 +5,8 @@
 //! the result.
 
 pub(crate) mod geometry;
-pub mod keyboard;
-pub mod svg;
+pub(crate) mod keyboard;
+pub(crate) mod svg;
 
 pub(crate) mod contrast;
 pub(crate) mod layout;

@@ -9,7 +9,7 @@ use crate::diagram::geometry::{Point, Rect};
 
 /// Formats a number with at most two decimals. Uses integer arithmetic, because float formatting
 /// would add considerably to the binary size.
-pub fn num(value: f64) -> String {
+pub(crate) fn num(value: f64) -> String {
     let mut out = String::new();
     push_num(&mut out, value);
     out
@@ -42,7 +42,7 @@ fn push_digits(out: &mut String, whole: u64) {
 }
 
 /// Formats a `translate(x y)` transform.
-pub fn translate(x: f64, y: f64) -> String {
+pub(crate) fn translate(x: f64, y: f64) -> String {
     let mut out = String::with_capacity(32);
     out.push_str("translate(");
     push_num(&mut out, x);
@@ -54,7 +54,7 @@ pub fn translate(x: f64, y: f64) -> String {
 
 /// Builder for SVG path data. Parameters `x` and `y` are absolute; `dx` and `dy` are relative.
 #[derive(Default)]
-pub struct Path {
+pub(crate) struct Path {
     data: String,
     pen: Point,
     /// The points that the pen has reached, each with the stroke that led there.
@@ -72,7 +72,7 @@ pub(crate) enum Stroke {
 
 impl Path {
     /// Starts a path at a point.
-    pub fn at(x: f64, y: f64) -> Self {
+    pub(crate) fn at(x: f64, y: f64) -> Self {
         Self::default().m(x, y)
     }
 
@@ -104,51 +104,51 @@ impl Path {
     }
 
     /// Moves to a point without drawing.
-    pub fn m(self, x: f64, y: f64) -> Self {
+    pub(crate) fn m(self, x: f64, y: f64) -> Self {
         self.reach(Stroke::Move, x, y).put('M', &[x, y])
     }
 
     /// Adds a horizontal line to `x`.
-    pub fn h(self, x: f64) -> Self {
+    pub(crate) fn h(self, x: f64) -> Self {
         let y = self.pen.1;
         self.reach(Stroke::Line, x, y).put('H', &[x])
     }
 
     /// Adds a relative horizontal line.
-    pub fn dh(self, dx: f64) -> Self {
+    pub(crate) fn dh(self, dx: f64) -> Self {
         self.reach_by(dx, 0.0).put('h', &[dx])
     }
 
     /// Adds a vertical line to `y`.
-    pub fn v(self, y: f64) -> Self {
+    pub(crate) fn v(self, y: f64) -> Self {
         let x = self.pen.0;
         self.reach(Stroke::Line, x, y).put('V', &[y])
     }
 
     /// Adds a relative vertical line.
-    pub fn dv(self, dy: f64) -> Self {
+    pub(crate) fn dv(self, dy: f64) -> Self {
         self.reach_by(0.0, dy).put('v', &[dy])
     }
 
     /// Adds a relative line.
-    pub fn l(self, dx: f64, dy: f64) -> Self {
+    pub(crate) fn l(self, dx: f64, dy: f64) -> Self {
         self.reach_by(dx, dy).put('l', &[dx, dy])
     }
 
     /// Adds a cubic Bézier curve with horizontal tangents and control points at half the distance.
-    pub fn wire(self, from_x: f64, from_y: f64, x: f64, y: f64) -> Self {
+    pub(crate) fn wire(self, from_x: f64, from_y: f64, x: f64, y: f64) -> Self {
         let middle = (from_x + x) / 2.0;
         self.reach(Stroke::Wire, x, y).put('C', &[middle, from_y, middle, y, x, y])
     }
 
     /// Adds a cubic Bézier curve with vertical tangents and control points at half the distance.
-    pub fn fall(self, from_y: f64, from_x: f64, x: f64, y: f64) -> Self {
+    pub(crate) fn fall(self, from_y: f64, from_x: f64, x: f64, y: f64) -> Self {
         let middle = (from_y + y) / 2.0;
         self.reach(Stroke::Fall, x, y).put('C', &[from_x, middle, x, middle, x, y])
     }
 
     /// Adds a rectangle for filling, unless it has no width.
-    pub fn rect(self, Rect { x, y, w, h }: Rect) -> Self {
+    pub(crate) fn rect(self, Rect { x, y, w, h }: Rect) -> Self {
         match w > 0.0 {
             true => self.m(x, y).dh(w).dv(h).dh(-w),
             false => self,
@@ -156,29 +156,29 @@ impl Path {
     }
 
     /// Returns the path data.
-    pub fn done(self) -> String {
+    pub(crate) fn done(self) -> String {
         self.data
     }
 
     /// Closes the path and returns its data.
-    pub fn z(mut self) -> String {
+    pub(crate) fn z(mut self) -> String {
         self.data.push('z');
         self.data
     }
 }
 
 /// Returns a vertical S-curve between two points.
-pub fn fall((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> String {
+pub(crate) fn fall((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> String {
     Path::at(x1, y1).fall(y1, x1, x2, y2).done()
 }
 
 /// Returns a horizontal S-curve between two points.
-pub fn wire((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> String {
+pub(crate) fn wire((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> String {
     Path::at(x1, y1).wire(x1, y1, x2, y2).done()
 }
 
 /// Encodes a subject as a `data-subject` attribute value.
-pub fn subject_id(subject: Subject) -> String {
+pub(crate) fn subject_id(subject: Subject) -> String {
     match subject {
         Subject::Message(id) => format!("m{}", id.0),
         Subject::Queue(q) => format!("q{}.{}.{}", q.topic.0, q.broker.0, q.id),
@@ -191,7 +191,7 @@ pub fn subject_id(subject: Subject) -> String {
 }
 
 /// Parses a `data-subject` attribute value.
-pub fn subject_of(id: &str) -> Option<Subject> {
+pub(crate) fn subject_of(id: &str) -> Option<Subject> {
     let (kind, rest) = id.split_at_checked(1)?;
     Some(match kind {
         "m" => Subject::Message(MsgId(rest.parse().ok()?)),

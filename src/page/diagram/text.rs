@@ -70,7 +70,6 @@ catalogue! {
         no_retry_limit = "no retry limit", "无限重试";
         recent_lag = "Lag in the last minute", "最近一分钟的堆积";
         invisible = "Invisible", "不可见";
-        refused = "refused", "被拒绝";
         to_repeat = "repeats", "将重复";
         blocks_by_group = "per message group", "按消息组阻塞";
         only_acknowledged = "ack only", "仅确认";
@@ -120,8 +119,6 @@ catalogue! {
         committed_at(offset: i64) = "committed offset {offset}", "已提交位点 {offset}";
         committed(offset: i64) = "committed {offset}", "已提交 {offset}";
         batch_size(size: u16) = "batch size {size}", "每批最多 {size} 条";
-        next_send(label: &str) = "next: {label}", "下一条：{label}";
-        rejected(count: u32) = "{count} rejected", "已拒绝 {count}";
         uncommitted(count: i64) = "{count} uncommitted", "{count} 条未提交";
         offsets_of(slave: &str) = "offsets of {slave}", "{slave} 上的位点";
         file_offset(offset: i64) = "offset {offset} in its file", "本地文件位点 {offset}";

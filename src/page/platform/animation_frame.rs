@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 
 /// Runs `call` in the next animation frame. Rendering from a timer instead would cost an extra
 /// layout between two frames.
-pub fn in_frame(call: impl FnOnce() + 'static) {
+pub(crate) fn in_frame(call: impl FnOnce() + 'static) {
     let call = Closure::once_into_js(move |_real_ms: f64| call());
     // A window that refuses animation frames displays nothing, so the error is ignored.
     let _asked = web_sys::window()
@@ -17,14 +17,14 @@ pub fn in_frame(call: impl FnOnce() + 'static) {
 
 /// On-demand source of animation frames. Clones share one pending request.
 #[derive(Clone)]
-pub struct Frames {
+pub(crate) struct Frames {
     closure: Rc<Closure<dyn FnMut(f64)>>,
     waiting: Rc<Cell<bool>>,
 }
 
 impl Frames {
     /// Creates a source that calls `tick` with each frame's real time in ms.
-    pub fn new(mut tick: impl FnMut(f64) + 'static) -> Self {
+    pub(crate) fn new(mut tick: impl FnMut(f64) + 'static) -> Self {
         let waiting = Rc::new(Cell::new(false));
         let over = Rc::clone(&waiting);
         let closure = Closure::new(move |real_ms: f64| {
@@ -35,7 +35,7 @@ impl Frames {
     }
 
     /// Requests one frame unless a request is already pending.
-    pub fn request(&self) {
+    pub(crate) fn request(&self) {
         if self.waiting.replace(true) {
             return;
         }

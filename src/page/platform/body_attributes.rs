@@ -6,11 +6,11 @@ const NAMES: [&str; 6] =
 
 /// The last written attribute values.
 #[derive(Default)]
-pub struct Published([Option<String>; 6]);
+pub(crate) struct Published([Option<String>; 6]);
 
 impl Published {
     /// Clears the hash to signal that the other attributes are about to change.
-    pub fn withdraw_hash(&mut self) {
+    pub(crate) fn withdraw_hash(&mut self) {
         if let [Some(event), Some(time), Some(playing), Some(run), Some(scenario), _] =
             self.0.clone()
         {
@@ -20,7 +20,7 @@ impl Published {
 
     /// Writes the values that changed. In order: event number, virtual time in ms, playing flag,
     /// run number, scenario id and run hash.
-    pub fn write(&mut self, values: [String; 6]) {
+    pub(crate) fn write(&mut self, values: [String; 6]) {
         let document = web_sys::window().and_then(|window| window.document());
         let Some(body) = document.and_then(|document| document.body()) else { return };
         for ((name, value), last) in NAMES.into_iter().zip(values).zip(&mut self.0) {

@@ -23,12 +23,12 @@ pub(crate) fn now() {
 }
 
 /// Flushes pending renders in a microtask, before control returns to the browser.
-pub fn soon() {
+pub(crate) fn soon() {
     spawn_local(async { now() });
 }
 
 /// Returns capture-phase listeners that flush pending renders before user input is handled.
-pub fn before_acts(window: &Window) -> impl Iterator<Item = EventListener> + '_ {
+pub(crate) fn before_acts(window: &Window) -> impl Iterator<Item = EventListener> + '_ {
     let options = EventListenerOptions::run_in_capture_phase();
     let listen = move |name| EventListener::new_with_options(window, name, options, |_| now());
     INPUT_EVENTS.into_iter().map(listen)

@@ -1,15 +1,15 @@
 //! Browser services: animation frames, painting, storage, clipboard, media queries and workers.
 
-pub mod animation_frame;
-pub mod body_attributes;
-pub mod clipboard;
+pub(crate) mod animation_frame;
+pub(crate) mod body_attributes;
+pub(crate) mod clipboard;
 pub(crate) mod embed;
-pub mod flush_render;
-pub mod media;
-pub mod paint;
-pub mod panic;
-pub mod popup;
-pub mod real_time;
-pub mod storage;
+pub(crate) mod flush_render;
+pub(crate) mod media;
+pub(crate) mod paint;
+pub(crate) mod panic;
+pub(crate) mod popup;
+pub(crate) mod real_time;
+pub(crate) mod storage;
 pub(crate) mod viewport;
-pub mod worker;
+pub(crate) mod worker;

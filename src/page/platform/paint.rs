@@ -24,7 +24,7 @@ const MANY_RINGS_MS: f64 = 100.0;
 
 /// Timing information for one paint.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Instant {
+pub(crate) struct Instant {
     /// Virtual time in fractional ms.
     pub now_ms: f64,
     /// Real time of the frame, with the same origin as `performance.now()`.
@@ -38,11 +38,11 @@ pub struct Instant {
 }
 
 /// A paint callback. Returns true to request another animation frame even while paused.
-pub type Paint = Box<dyn FnMut(&Instant) -> bool>;
+pub(crate) type Paint = Box<dyn FnMut(&Instant) -> bool>;
 
 /// Registry of paint callbacks and timed elements. Clones share it.
 #[derive(Clone, Default)]
-pub struct Painter {
+pub(crate) struct Painter {
     shared: Rc<Shared>,
 }
 
@@ -68,7 +68,7 @@ impl PartialEq for Painter {
 }
 
 /// Guard that unregisters a paint callback when dropped.
-pub struct Handle {
+pub(crate) struct Handle {
     painter: Painter,
     id: u32,
 }
@@ -89,7 +89,7 @@ impl Painter {
     }
 
     /// Registers a callback that runs once per animation frame and after each page render.
-    pub fn add(&self, paint: impl FnMut(&Instant) -> bool + 'static) -> Handle {
+    pub(crate) fn add(&self, paint: impl FnMut(&Instant) -> bool + 'static) -> Handle {
         let id = self.shared.next_id.get();
         self.shared.next_id.set(id + 1);
         self.shared.paints.borrow_mut().push((id, Box::new(paint)));
@@ -98,12 +98,12 @@ impl Painter {
 
     /// Marks the list of timed elements as stale. A page render does this automatically; a
     /// component that re-renders from its own state must call it.
-    pub fn renew(&self) {
+    pub(crate) fn renew(&self) {
         self.shared.stale.set(true);
     }
 
     /// Requests an animation frame for a callback that has work to do while paused.
-    pub fn wake(&self) {
+    pub(crate) fn wake(&self) {
         if let Some(waker) = &*self.shared.waker.borrow() {
             waker();
         }
@@ -173,7 +173,7 @@ pub fn use_painter() -> Painter {
 
 /// A time-dependent display, encoded in an element's `data-timed` attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timed<'a> {
+pub(crate) enum Timed<'a> {
     /// Remaining time, as text.
     Left {
         /// The deadline.
@@ -208,10 +208,10 @@ pub enum Timed<'a> {
 
 impl Timed<'_> {
     /// The attribute name.
-    pub const ATTRIBUTE: &'static str = "data-timed";
+    pub(crate) const ATTRIBUTE: &'static str = "data-timed";
 
     /// Encodes the attribute value.
-    pub fn value(self) -> String {
+    pub(crate) fn value(self) -> String {
         match self {
             Self::Left { until_ms, seconds, past } => {
                 let unit = if seconds { 's' } else { '-' };
@@ -374,7 +374,7 @@ pub(crate) fn paint_still(root: &Element, now_ms: Ms) {
 }
 
 /// Returns the elements that match a selector.
-pub fn elements(document: &Document, selector: &str) -> impl Iterator<Item = Element> {
+pub(crate) fn elements(document: &Document, selector: &str) -> impl Iterator<Item = Element> {
     let list = document.query_selector_all(selector).ok();
     let count = list.as_ref().map_or(0, web_sys::NodeList::length);
     (0..count).filter_map(move |index| Some(list.as_ref()?.item(index)?.unchecked_into()))

@@ -6,7 +6,7 @@ use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 
 /// Installs the panic hook, which also logs to the console.
-pub fn watch() {
+pub(crate) fn watch() {
     yew::set_custom_panic_hook(Box::new(show));
 }
 

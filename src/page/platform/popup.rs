@@ -11,7 +11,7 @@ const NAME: &str = "lockstep-notes";
 const FEATURES: &str = "popup,width=1100,height=700";
 
 /// An open window, which closes when this value is dropped.
-pub struct Popup {
+pub(crate) struct Popup {
     window: Window,
     /// The element to render into.
     pub host: Element,
@@ -22,7 +22,7 @@ impl Popup {
     /// Opens a window with the page's style sheets. `on_close` runs when the user closes or reloads
     /// it, and `placeholder` is its text once the page has gone. Returns `None` if the browser
     /// blocks it.
-    pub fn open(placeholder: &'static str, on_close: impl Fn() + 'static) -> Option<Self> {
+    pub(crate) fn open(placeholder: &'static str, on_close: impl Fn() + 'static) -> Option<Self> {
         let page = web_sys::window()?;
         let mut window = named_window()?;
         if !is_accessible(&window) {
@@ -62,7 +62,7 @@ impl Popup {
     }
 
     /// Brings the window to the front.
-    pub fn focus(&self) {
+    pub(crate) fn focus(&self) {
         // Browsers may refuse, in which case the window stays where it is.
         let _ = self.window.focus();
     }

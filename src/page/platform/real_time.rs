@@ -8,6 +8,6 @@ thread_local! {
 }
 
 /// Returns the real time since the page was opened, in ms.
-pub fn now_ms() -> f64 {
+pub(crate) fn now_ms() -> f64 {
     PERFORMANCE.with(|performance| performance.as_ref().map_or(0.0, Performance::now))
 }

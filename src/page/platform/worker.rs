@@ -12,7 +12,7 @@ use web_sys::{HtmlLinkElement, MessageEvent, WorkerOptions, WorkerType};
 const CHUNKS: &str = "lockstepChunks";
 
 /// A running worker. Dropping it ends the job and frees its memory.
-pub struct Worker {
+pub(crate) struct Worker {
     worker: web_sys::Worker,
     _listeners: [EventListener; 2],
 }
@@ -28,7 +28,7 @@ fn from_js<T: DeserializeOwned>(value: &JsValue) -> Option<T> {
 impl Worker {
     /// Starts a job. `on` receives each message, or `None` if the worker fails. Returns `None` if
     /// the browser cannot start a worker.
-    pub fn start<T: DeserializeOwned>(
+    pub(crate) fn start<T: DeserializeOwned>(
         job: &impl Serialize,
         on: impl Fn(Option<T>) + Clone + 'static,
     ) -> Option<Self> {
@@ -67,28 +67,28 @@ impl Drop for Worker {
 }
 
 /// The job of a worker, not yet decoded, so that the code that decodes it can be in the chunk.
-pub struct EncodedJob(JsValue);
+pub(crate) struct EncodedJob(JsValue);
 
 impl EncodedJob {
     /// Returns the job of the worker that this code runs in; `None` in the page.
-    pub fn own() -> Option<Self> {
+    pub(crate) fn own() -> Option<Self> {
         let job = Reflect::get(&js_sys::global(), &"lockstepJob".into()).ok()?;
         job.is_string().then_some(Self(job))
     }
 
     /// Returns `None` if the page has sent another type.
-    pub fn decode<T: DeserializeOwned>(&self) -> Option<T> {
+    pub(crate) fn decode<T: DeserializeOwned>(&self) -> Option<T> {
         from_js(&self.0)
     }
 }
 
 /// Sends a message from the worker to the page.
-pub fn post(message: &impl Serialize) {
+pub(crate) fn post(message: &impl Serialize) {
     to_js(message).map_or_else(post_failure, |json| post_value(&json));
 }
 
 /// Tells the page that the job has failed.
-pub fn post_failure() {
+pub(crate) fn post_failure() {
     post_value(&JsValue::NULL);
 }
 

@@ -8,7 +8,7 @@ use crate::state::trail::Pace;
 
 impl Player {
     /// Advances the animation by one frame. Returns true if the stage has to be rendered at once.
-    pub fn animate_frame(&mut self, real_ms: f64) -> bool {
+    pub(crate) fn animate_frame(&mut self, real_ms: f64) -> bool {
         let last_ms = std::mem::replace(&mut self.timing.last_real_ms, real_ms);
         let passed_ms = (real_ms - last_ms).max(0.0);
 
@@ -49,7 +49,7 @@ impl Player {
     }
 
     /// Animates what a step forward or a manual action has just moved.
-    pub fn animate_step(&mut self) {
+    pub(crate) fn animate_step(&mut self) {
         if self.passage.is_none() && self.animate_pending_seek() {
             for run in self.owners() {
                 run.write().follow(Pace::Step);
@@ -63,7 +63,7 @@ impl Player {
     }
 
     /// Whether animation frames are needed even though the clock may be stopped.
-    pub fn is_animating(&self) -> bool {
+    pub(crate) fn is_animating(&self) -> bool {
         self.is_settling()
             || self.tour.is_on()
             || self
@@ -72,7 +72,7 @@ impl Player {
     }
 
     /// Returns the virtual time that the stage shows, if it is behind the clock.
-    pub fn stage_ms(&self) -> Option<Ms> {
+    pub(crate) fn stage_ms(&self) -> Option<Ms> {
         self.owners().filter_map(|run| run.read().stage_ms()).min()
     }
 
@@ -109,7 +109,7 @@ impl Player {
     }
 
     /// Publishes the pacing to components, for a frame that is built outside an animation frame.
-    pub fn publish_pacing(&self) {
+    pub(crate) fn publish_pacing(&self) {
         let is_guided = self.pacing() == Pacing::Guided;
         for run in self.owners() {
             run.write().is_guided = is_guided;
@@ -117,7 +117,7 @@ impl Player {
     }
 
     /// Copies the clock's time into the run data that components read.
-    pub fn tell_now(&self) {
+    pub(crate) fn tell_now(&self) {
         let now_ms = self.shown_ms() as Ms;
         for run in self.owners() {
             run.read().now_ms.set(now_ms);

@@ -27,7 +27,7 @@ impl Player {
 
     /// Enters reading mode: no fast-forward, with a pause at each beat unless the user chose
     /// another auto-pause condition.
-    pub fn read_along(&mut self) {
+    pub(crate) fn read_along(&mut self) {
         self.clock.set_speed(1.0);
         if self.stop == StopAt::default() {
             self.stop = StopAt::Beat;

@@ -23,7 +23,7 @@ const BOOKMARKS: Kind = Kind {
 
 /// Bookmarks of the current run.
 #[derive(Clone, Debug, Default)]
-pub struct Bookmarks {
+pub(crate) struct Bookmarks {
     /// Storage key; `None` until a custom scenario's source is known.
     key: Option<String>,
     /// The custom scenario's source that the key is derived from.
@@ -43,7 +43,7 @@ pub(crate) fn is_other_scenario(replaced: &str, source: &str) -> bool {
 impl Bookmarks {
     /// Loads a lesson's bookmarks. A custom scenario (empty id) keeps the current ones, because it
     /// is usually an edit of the same scenario.
-    pub fn open(&mut self, lesson: &Rc<str>) {
+    pub(crate) fn open(&mut self, lesson: &Rc<str>) {
         (self.key, self.source) = ((!lesson.is_empty()).then(|| lesson_key(lesson)), None);
         self.reload();
     }
@@ -77,7 +77,7 @@ impl Bookmarks {
     }
 
     /// Adds or removes the bookmark at `at_ms`.
-    pub fn toggle(&mut self, at_ms: Ms) {
+    pub(crate) fn toggle(&mut self, at_ms: Ms) {
         let was_set = self.at_ms.contains(&at_ms);
         self.reload();
         match was_set {
@@ -90,17 +90,17 @@ impl Bookmarks {
     }
 
     /// Returns the first bookmark after `at_ms`.
-    pub fn after(&self, at_ms: Ms) -> Option<Ms> {
+    pub(crate) fn after(&self, at_ms: Ms) -> Option<Ms> {
         self.at_ms.range(at_ms + 1..).next().copied()
     }
 
     /// Returns the last bookmark before `at_ms`.
-    pub fn before(&self, at_ms: Ms) -> Option<Ms> {
+    pub(crate) fn before(&self, at_ms: Ms) -> Option<Ms> {
         self.at_ms.range(..at_ms).next_back().copied()
     }
 
     /// Returns all bookmarks in ascending order.
-    pub fn all(&self) -> Rc<[Ms]> {
+    pub(crate) fn all(&self) -> Rc<[Ms]> {
         self.at_ms.iter().copied().collect()
     }
 }

@@ -13,7 +13,7 @@ use crate::state::run::RunOwner;
 use crate::state::seek::{Seek, Target};
 
 /// The second run of a comparison.
-pub struct SecondRun {
+pub(crate) struct SecondRun {
     /// The session and its derived data.
     pub(super) core: RunOwner,
     /// The scenario being played.
@@ -24,7 +24,7 @@ pub struct SecondRun {
 
 impl SecondRun {
     /// Returns the source, including manual actions.
-    pub fn text(&self) -> Rc<str> {
+    pub(crate) fn text(&self) -> Rc<str> {
         text_of(&self.scenario, self.written.as_ref())
     }
 
@@ -39,7 +39,7 @@ impl Player {
     }
 
     /// Adds a second run and seeks it to the current time.
-    pub fn put_beside(&mut self, scenario: Rc<Scenario>, session: Session) {
+    pub(crate) fn put_beside(&mut self, scenario: Rc<Scenario>, session: Session) {
         self.run += 1;
         self.leave_passage();
         self.leave_reading_mode();
@@ -52,7 +52,7 @@ impl Player {
     }
 
     /// Removes the second run.
-    pub fn take_away(&mut self) {
+    pub(crate) fn take_away(&mut self) {
         self.run += 1;
         self.leave_passage();
         self.second = None;

@@ -27,7 +27,7 @@ fn last_fault_ms(session: &Session) -> Option<Ms> {
 }
 
 /// Scenario source with the manually injected commands written into it.
-pub struct EditedSource {
+pub(crate) struct EditedSource {
     /// The edited source.
     pub text: Rc<str>,
     /// End time of the edited scenario, in ms.
@@ -38,7 +38,7 @@ pub struct EditedSource {
 
 impl EditedSource {
     /// Returns `None` if the session has no injected commands.
-    pub fn of(text: &str, session: &Session) -> Option<Self> {
+    pub(crate) fn of(text: &str, session: &Session) -> Option<Self> {
         let first = session.injected().first()?.index as usize;
         let (from_ms, _) = *session.journal().get(first)?;
         let text = with_injected_commands(text, session);

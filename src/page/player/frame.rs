@@ -59,7 +59,7 @@ impl Player {
 
     /// Advances playback by one animation frame and returns whether any event ran. `asks` reports
     /// whether questions pause playback.
-    pub fn tick(
+    pub(crate) fn tick(
         &mut self,
         real_ms: f64,
         lang: Lang,
@@ -152,7 +152,7 @@ impl Player {
     }
 
     /// Returns the number and time of the last event if a run has hit the event limit.
-    pub fn cut_short(&self) -> Option<(u32, Ms)> {
+    pub(crate) fn cut_short(&self) -> Option<(u32, Ms)> {
         self.owners().find_map(|run| {
             let session = &run.read().session;
             let is_cut = session.is_cut_short(self.now());

@@ -46,8 +46,8 @@ use crate::state::slice::Slice;
 
 use bookmarks::Bookmarks;
 pub(crate) use commentary::Viewpoint;
-pub use comparison::SecondRun;
-pub use edited_source::EditedSource;
+pub(crate) use comparison::SecondRun;
+pub(crate) use edited_source::EditedSource;
 pub(crate) use effect::Effect;
 pub(crate) use exercise::Exercise;
 pub(crate) use frame::Viewer;
@@ -63,7 +63,7 @@ pub(crate) use seeking::SeekKind;
 pub(crate) type RealTime = fn() -> f64;
 
 /// Plays a run, or the two runs of a comparison.
-pub struct Player {
+pub(crate) struct Player {
     /// The session and its derived data.
     core: RunOwner,
     /// The playback clock.
@@ -106,7 +106,7 @@ pub struct Player {
 impl Player {
     /// Creates a paused player at the start of a scenario, with the browser's clock.
     #[cfg(target_arch = "wasm32")]
-    pub fn new(scenario: Rc<Scenario>) -> Self {
+    pub(crate) fn new(scenario: Rc<Scenario>) -> Self {
         Self::with_real_time(scenario, crate::platform::real_time::now_ms)
     }
 
@@ -144,7 +144,7 @@ impl Player {
     }
 
     /// Replaces the run with the start of another scenario.
-    pub fn open(&mut self, scenario: Rc<Scenario>) {
+    pub(crate) fn open(&mut self, scenario: Rc<Scenario>) {
         self.run += 1;
         self.second = None;
         self.written = None;
@@ -179,7 +179,7 @@ impl Player {
     }
 
     /// Returns the current source, including manual actions.
-    pub fn text(&self) -> Rc<str> {
+    pub(crate) fn text(&self) -> Rc<str> {
         edited_source::text_of(&self.scenario, self.written.as_ref())
     }
 
@@ -223,18 +223,18 @@ impl Player {
     }
 
     /// Returns the current virtual time, in ms.
-    pub fn now(&self) -> Ms {
+    pub(crate) fn now(&self) -> Ms {
         self.clock.now_ms() as Ms
     }
 
     /// Returns the end time in ms; in a comparison, the later of the two.
-    pub fn until_ms(&self) -> Ms {
+    pub(crate) fn until_ms(&self) -> Ms {
         let first_ms = edited_source::end_of(&self.scenario, self.written.as_ref());
         first_ms.max(self.second.as_ref().map_or(0, SecondRun::until_ms))
     }
 
     /// Returns the index of the current beat.
-    pub fn beat(&self) -> Option<usize> {
+    pub(crate) fn beat(&self) -> Option<usize> {
         self.scenario.beat_at(self.now())
     }
 

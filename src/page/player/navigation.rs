@@ -22,7 +22,7 @@ impl Player {
     }
 
     /// Starts playback, rewinding first if the run is at its end or at a ready question's answer.
-    pub fn play(&mut self) {
+    pub(crate) fn play(&mut self) {
         if !self.clock.playing() && self.now() >= self.until_ms() && self.passage.is_none() {
             self.seek_time(0);
         }
@@ -52,7 +52,7 @@ impl Player {
     }
 
     /// Plays or pauses.
-    pub fn toggle(&mut self) {
+    pub(crate) fn toggle(&mut self) {
         if self.clock.playing() {
             self.pause();
         } else {
@@ -66,12 +66,12 @@ impl Player {
     }
 
     /// Whether `beat` follows the current one, so that going there is a step and not a seek.
-    pub fn is_next_beat(&self, beat: usize) -> bool {
+    pub(crate) fn is_next_beat(&self, beat: usize) -> bool {
         beat == self.beat().map_or(0, |current| current + 1)
     }
 
     /// Pauses and steps forward.
-    pub fn forward(&mut self, size: StepSize) {
+    pub(crate) fn forward(&mut self, size: StepSize) {
         self.pause();
         match size {
             StepSize::Event => {
@@ -89,7 +89,7 @@ impl Player {
     }
 
     /// Pauses and steps back, with the same granularity as [`Self::forward`].
-    pub fn back(&mut self, size: StepSize) {
+    pub(crate) fn back(&mut self, size: StepSize) {
         self.pause();
         match size {
             StepSize::Event => {
@@ -116,7 +116,7 @@ impl Player {
     }
 
     /// Skips idle time up to the next decision or stored message, without pausing.
-    pub fn next_due(&mut self) {
+    pub(crate) fn next_due(&mut self) {
         self.until(|fact| is_decision(fact) || matches!(fact, Fact::MessageStored { .. }));
     }
 
@@ -140,7 +140,7 @@ impl Player {
     }
 
     /// Pauses and seeks to a time.
-    pub fn seek_time(&mut self, at_ms: Ms) {
+    pub(crate) fn seek_time(&mut self, at_ms: Ms) {
         self.pause();
         let at_ms = at_ms.clamp(0, self.until_ms());
         self.set_now(at_ms);
@@ -148,7 +148,7 @@ impl Player {
     }
 
     /// Seeks to a beat (0-based). Does nothing if there is no such beat.
-    pub fn seek_beat(&mut self, beat: usize) {
+    pub(crate) fn seek_beat(&mut self, beat: usize) {
         let at_ms = self.beats().nth(beat);
         if let Some(at_ms) = at_ms {
             self.seek_time(at_ms);
@@ -157,7 +157,7 @@ impl Player {
 
     /// Like [`Self::seek_beat`], but stops at the first unanswered question on the way, so that the
     /// answer is not revealed.
-    pub fn walk_to_beat(&mut self, beat: usize) {
+    pub(crate) fn walk_to_beat(&mut self, beat: usize) {
         let at_ms = self.beats().nth(beat);
         if let Some(at_ms) = at_ms {
             self.seek_time(self.limit_to_next_question(at_ms));
@@ -165,7 +165,7 @@ impl Player {
     }
 
     /// Seeks to the next (`true`) or previous bookmark, if there is one.
-    pub fn seek_bookmark(&mut self, next: bool) {
+    pub(crate) fn seek_bookmark(&mut self, next: bool) {
         let now = self.now();
         let at_ms = if next { self.bookmarks.after(now) } else { self.bookmarks.before(now) };
         if let Some(at_ms) = at_ms {
@@ -174,7 +174,7 @@ impl Player {
     }
 
     /// Pauses and seeks to an event of one run.
-    pub fn seek_event(&mut self, side: Side, event: u32) {
+    pub(crate) fn seek_event(&mut self, side: Side, event: u32) {
         self.pause();
         self.start_seek(Seek::to_event(side, event), SeekKind::Event);
     }

@@ -68,7 +68,7 @@ impl Player {
     }
 
     /// Sets a fixed speed, or guided pacing for [`GUIDED`]. The tab remembers which of the two.
-    pub fn set_speed(&mut self, speed: f64) {
+    pub(crate) fn set_speed(&mut self, speed: f64) {
         if speed == GUIDED {
             storage::write_marker(Area::Tab, PACING_KEY, "guided");
             self.chosen_pacing = Pacing::Guided;

@@ -23,7 +23,7 @@ impl Player {
     }
 
     /// Returns the unanswered question at which playback is paused.
-    pub fn asked(&self) -> Option<usize> {
+    pub(crate) fn asked(&self) -> Option<usize> {
         let now = self.now();
         let here = self.scenario.program.asks.iter().position(|ask| ask.at_ms == now)?;
         let open = !self.clock.playing() && self.given.answer(here).is_none();
@@ -43,7 +43,7 @@ impl Player {
 
     /// Returns the time of the first unanswered question at or after the current time, in ms. Later
     /// lesson content stays hidden.
-    pub fn open_ms(&self) -> Option<Ms> {
+    pub(crate) fn open_ms(&self) -> Option<Ms> {
         self.open_questions().filter(|at_ms| *at_ms >= self.now()).min()
     }
 
@@ -68,7 +68,7 @@ impl Player {
     }
 
     /// Clears the answer to a question and seeks to it.
-    pub fn ask_again(&mut self, ask: usize) {
+    pub(crate) fn ask_again(&mut self, ask: usize) {
         let at_ms = self.scenario.program.asks.get(ask).map(|ask| ask.at_ms);
         if let Some(at_ms) = at_ms {
             self.answers_mut().take_back(ask);

@@ -134,7 +134,7 @@ impl Player {
     }
 
     /// Whether a seek is pending.
-    pub fn is_seeking(&self) -> bool {
+    pub(crate) fn is_seeking(&self) -> bool {
         self.pending.is_some()
     }
 
@@ -153,7 +153,7 @@ impl Player {
     }
 
     /// Returns the time that the page shows, in ms: the clock's, or that of a seek on its way.
-    pub fn shown_ms(&self) -> f64 {
+    pub(crate) fn shown_ms(&self) -> f64 {
         if self.is_seeking() {
             self.reached_ms() as f64
         } else {

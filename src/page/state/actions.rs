@@ -8,7 +8,7 @@ use lockstep_view::compare::Side;
 
 /// An open menu of manual actions.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct ActionMenu {
+pub(crate) struct ActionMenu {
     /// The kind of menu.
     pub what: MenuKind,
     /// Pointer position that opened it, in CSS pixels relative to the viewport.
@@ -19,7 +19,7 @@ pub struct ActionMenu {
 
 /// The contents of an action menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MenuKind {
+pub(crate) enum MenuKind {
     /// Actions available for one target.
     To(ActionTarget),
     /// The send form, prefilled from the given subject.
@@ -30,14 +30,14 @@ pub enum MenuKind {
 
 impl ActionMenu {
     /// Creates a menu opened by a key or button.
-    pub fn of(what: MenuKind) -> Self {
+    pub(crate) fn of(what: MenuKind) -> Self {
         Self { what, at: None, side: Side::First }
     }
 }
 
 /// The most recent manual action.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LastAction {
+pub(crate) struct LastAction {
     /// The run it applied to.
     pub side: Side,
     /// Its time, in ms.

@@ -5,14 +5,15 @@
 //! clamped, and a frame that exceeds its event budget stops at the time it reached.
 
 /// Maximum real time counted for one frame.
-pub const LONGEST_FRAME_MS: f64 = 100.0;
+pub(crate) const LONGEST_FRAME_MS: f64 = 100.0;
 
 /// Selectable playback speeds, in virtual ms per real ms.
-pub const SPEEDS: [f64; 11] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0, 1_000.0];
+pub(crate) const SPEEDS: [f64; 11] =
+    [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0, 1_000.0];
 
 /// The playback clock.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Clock {
+pub(crate) struct Clock {
     now_ms: f64,
     playing: bool,
     speed: f64,
@@ -27,38 +28,38 @@ impl Default for Clock {
 
 impl Clock {
     /// Returns the virtual time in fractional ms.
-    pub fn now_ms(&self) -> f64 {
+    pub(crate) fn now_ms(&self) -> f64 {
         self.now_ms
     }
 
     /// Whether the clock is running.
-    pub fn playing(&self) -> bool {
+    pub(crate) fn playing(&self) -> bool {
         self.playing
     }
 
     /// Returns the speed, in virtual ms per real ms.
-    pub fn speed(&self) -> f64 {
+    pub(crate) fn speed(&self) -> f64 {
         self.speed
     }
 
     /// Starts or pauses the clock.
-    pub fn set_playing(&mut self, playing: bool) {
+    pub(crate) fn set_playing(&mut self, playing: bool) {
         self.playing = playing;
         self.last_real_ms = None;
     }
 
     /// Changes the speed.
-    pub fn set_speed(&mut self, speed: f64) {
+    pub(crate) fn set_speed(&mut self, speed: f64) {
         self.speed = speed.clamp(SPEEDS[0], SPEEDS[SPEEDS.len() - 1]);
     }
 
     /// Sets the virtual time.
-    pub fn set_now(&mut self, now_ms: f64) {
+    pub(crate) fn set_now(&mut self, now_ms: f64) {
         self.now_ms = now_ms.max(0.0);
     }
 
     /// Advances the clock for a frame at `real_ms` and returns the virtual time to simulate up to.
-    pub fn advance(&mut self, real_ms: f64) -> f64 {
+    pub(crate) fn advance(&mut self, real_ms: f64) -> f64 {
         let passed =
             self.last_real_ms.map_or(0.0, |last| (real_ms - last).clamp(0.0, LONGEST_FRAME_MS));
         self.last_real_ms = Some(real_ms);

@@ -13,11 +13,11 @@ use super::msg::Against;
 
 /// The comparison, shared with components for reading.
 #[derive(Clone)]
-pub struct ComparisonHandle(Rc<RefCell<Comparison>>);
+pub(crate) struct ComparisonHandle(Rc<RefCell<Comparison>>);
 
 impl ComparisonHandle {
     /// Borrows the comparison. Only the app writes, and it holds no borrow across a render.
-    pub fn read(&self) -> Ref<'_, Comparison> {
+    pub(crate) fn read(&self) -> Ref<'_, Comparison> {
         self.0.borrow()
     }
 }
@@ -36,7 +36,7 @@ impl PartialEq for ComparisonHandle {
 
 /// Snapshot of a comparison for one render.
 #[derive(Clone, Debug)]
-pub struct ComparisonFrame {
+pub(crate) struct ComparisonFrame {
     /// The comparison target.
     pub against: Against,
     /// The second run's frame.

@@ -14,7 +14,7 @@ const DENSE: f64 = 3.0;
 
 /// Decaying counts of the messages that entered and left one queue.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Traffic {
+pub(crate) struct Traffic {
     /// Messages stored.
     pub stored: f64,
     /// Messages delivered.
@@ -23,7 +23,7 @@ pub struct Traffic {
 
 /// Recent traffic of all queues.
 #[derive(Clone, Debug, Default)]
-pub struct Flow {
+pub(crate) struct Flow {
     queues: BTreeMap<MessageQueue, Traffic>,
     /// Real time since the flow began, in ms. It moves the dashes on the wires.
     age_ms: f64,
@@ -31,7 +31,7 @@ pub struct Flow {
 
 impl Flow {
     /// Counts the messages that these facts store and deliver.
-    pub fn record(&mut self, facts: &[FactRecord]) {
+    pub(crate) fn record(&mut self, facts: &[FactRecord]) {
         for record in facts {
             match record.fact {
                 Fact::MessageStored { queue, .. } => {
@@ -46,7 +46,7 @@ impl Flow {
     }
 
     /// Lets real time pass. Returns true if the last traffic has just faded.
-    pub fn decay(&mut self, passed_ms: f64) -> bool {
+    pub(crate) fn decay(&mut self, passed_ms: f64) -> bool {
         if self.queues.is_empty() {
             return false;
         }
@@ -62,22 +62,22 @@ impl Flow {
     }
 
     /// Returns the recent traffic of a queue.
-    pub fn of(&self, queue: MessageQueue) -> Traffic {
+    pub(crate) fn of(&self, queue: MessageQueue) -> Traffic {
         self.queues.get(&queue).copied().unwrap_or_default()
     }
 
     /// Returns the real time since the flow began, in ms.
-    pub fn age_ms(&self) -> f64 {
+    pub(crate) fn age_ms(&self) -> f64 {
         self.age_ms
     }
 
     /// Whether there is nothing to draw.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.queues.is_empty()
     }
 
     /// Whether single tokens would fall behind again at once.
-    pub fn is_dense(&self) -> bool {
+    pub(crate) fn is_dense(&self) -> bool {
         self.queues.values().map(|traffic| traffic.stored + traffic.delivered).sum::<f64>() > DENSE
     }
 }

@@ -22,7 +22,7 @@ use crate::platform::media::is_narrow;
 
 /// Snapshot of the application state, passed to components as `Rc<Frame>`.
 #[derive(Clone, Debug)]
-pub struct Frame {
+pub(crate) struct Frame {
     /// Incremented whenever any other field changes.
     pub revision: u64,
     /// Virtual time of this snapshot. The running clock is painted; see [`crate::platform::paint`].
@@ -125,7 +125,7 @@ const MARKED_MS: Ms = 3_000;
 impl Frame {
     /// Whether no run was rewound between this frame and `later`. Only then may this frame stay on
     /// screen: components look up its ids in the live world, which lacks entities from its future.
-    pub fn is_past_of(&self, later: &Self) -> bool {
+    pub(crate) fn is_past_of(&self, later: &Self) -> bool {
         let mut seconds = self.pair.iter().zip(&later.pair);
         self.generation == later.generation
             && self.event <= later.event
@@ -133,7 +133,7 @@ impl Frame {
     }
 
     /// Whether the panel is a drawer or a bottom sheet, which is visible only while open.
-    pub fn has_drawer(&self) -> bool {
+    pub(crate) fn has_drawer(&self) -> bool {
         self.presenting || self.side.is_some() || is_narrow()
     }
 
@@ -143,18 +143,18 @@ impl Frame {
     }
 
     /// Returns the violation caused by the current event.
-    pub fn violation_now(&self) -> Option<Violation> {
+    pub(crate) fn violation_now(&self) -> Option<Violation> {
         self.violations.last().copied().filter(|violation| violation.event == self.event)
     }
 
     /// Whether a message's state differs in the other run.
-    pub fn differs(&self, msg: MsgId) -> bool {
+    pub(crate) fn differs(&self, msg: MsgId) -> bool {
         let (Some(side), Some(found)) = (self.side, &self.found) else { return false };
         found.marked[side.index()].contains(&msg)
     }
 
     /// Returns the frame of the run that the panel describes.
-    pub fn focused(self: &Rc<Self>) -> Rc<Self> {
+    pub(crate) fn focused(self: &Rc<Self>) -> Rc<Self> {
         match &self.pair {
             Some(pair) if pair.focus == Side::Second => Rc::clone(&pair.second),
             _ => Rc::clone(self),
@@ -162,12 +162,12 @@ impl Frame {
     }
 
     /// Returns the current source, including manual actions.
-    pub fn text(&self) -> &Rc<str> {
+    pub(crate) fn text(&self) -> &Rc<str> {
         self.written.as_ref().unwrap_or(&self.scenario.text)
     }
 
     /// Describes the lesson that the user changed, by editing its source or by a manual action.
-    pub fn changed(&self) -> Option<Changed> {
+    pub(crate) fn changed(&self) -> Option<Changed> {
         let scenario = &self.scenario;
         let parts_ms = |known: Option<Ms>| known.into_iter().chain(self.by_hand_ms).min();
         match (&scenario.changed, self.by_hand_ms) {
@@ -184,13 +184,13 @@ impl Frame {
     }
 
     /// Whether the lesson text for `at_ms` is outdated, because this run has diverged by then.
-    pub fn told_before(&self, at_ms: Ms) -> bool {
+    pub(crate) fn told_before(&self, at_ms: Ms) -> bool {
         self.by_hand_ms.is_some_and(|ms| at_ms >= ms) || self.scenario.told_before(at_ms)
     }
 
     /// Returns the two messages of the shown consumer group's last order violation, if it is
     /// recent.
-    pub fn broken_pair(&self) -> [Option<MsgId>; 2] {
+    pub(crate) fn broken_pair(&self) -> [Option<MsgId>; 2] {
         let shown = self.stage.group.as_ref().map(|group| group.index);
         // The stage may still be on its way to a violation.
         let shown_event = self.core.read().shown_world().event();

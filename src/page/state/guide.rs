@@ -1,7 +1,7 @@
 //! Guided pacing, in which a lesson waits while each caption is read.
 
 /// The value of `Msg::SetSpeed` that selects guided pacing instead of a fixed speed.
-pub const GUIDED: f64 = 0.0;
+pub(crate) const GUIDED: f64 = 0.0;
 
 /// Reading time for a word (240 words a minute) and for a Chinese character.
 const WORD_MS: f64 = 250.0;
@@ -10,7 +10,7 @@ const CHARACTER_MS: f64 = 160.0;
 const NOTICE_MS: f64 = 800.0;
 
 /// Returns the real time needed to read a caption, in ms.
-pub fn reading_ms(caption: &str) -> f64 {
+pub(crate) fn reading_ms(caption: &str) -> f64 {
     let is_chinese = |c: char| ('\u{3000}'..='\u{9fff}').contains(&c);
     let characters = caption.chars().filter(|c| is_chinese(*c)).count();
     let parts = caption.split(|c: char| c.is_whitespace() || is_chinese(c));

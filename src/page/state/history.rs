@@ -33,17 +33,17 @@ pub(crate) struct History {
 }
 
 impl History {
-    pub fn with_past(past: Vec<Version>) -> Self {
+    pub(crate) fn with_past(past: Vec<Version>) -> Self {
         Self { past, future: Vec::new() }
     }
 
     /// Returns the versions that can be restored, oldest first.
-    pub fn past(&self) -> &[Version] {
+    pub(crate) fn past(&self) -> &[Version] {
         &self.past
     }
 
     /// Records the version that a change has replaced, and discards what could be redone.
-    pub fn record(&mut self, replaced: Version) {
+    pub(crate) fn record(&mut self, replaced: Version) {
         if self.past.len() == MAX_STEPS {
             self.past.remove(0);
         }
@@ -51,21 +51,21 @@ impl History {
         self.future.clear();
     }
 
-    pub fn can_undo(&self) -> bool {
+    pub(crate) fn can_undo(&self) -> bool {
         !self.past.is_empty()
     }
 
-    pub fn can_redo(&self) -> bool {
+    pub(crate) fn can_redo(&self) -> bool {
         !self.future.is_empty()
     }
 
     /// Returns the version before the current `text`, whose clock is at `now_ms`.
-    pub fn undo(&mut self, text: Rc<str>, now_ms: Ms) -> Option<Version> {
+    pub(crate) fn undo(&mut self, text: Rc<str>, now_ms: Ms) -> Option<Version> {
         shift(&mut self.past, &mut self.future, text, now_ms)
     }
 
     /// Returns the version that the last undo left.
-    pub fn redo(&mut self, text: Rc<str>, now_ms: Ms) -> Option<Version> {
+    pub(crate) fn redo(&mut self, text: Rc<str>, now_ms: Ms) -> Option<Version> {
         shift(&mut self.future, &mut self.past, text, now_ms)
     }
 }

@@ -14,7 +14,7 @@ use crate::i18n::Locale;
 
 /// A message to the root component.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Msg {
+pub(crate) enum Msg {
     /// Starts playback.
     Play,
     /// Pauses playback.
@@ -181,7 +181,7 @@ impl Msg {
 
 /// The target of a comparison.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Against {
+pub(crate) enum Against {
     /// A lesson, by its id.
     Lesson(Rc<str>),
     /// The same scenario with one setting changed.
@@ -194,7 +194,7 @@ pub enum Against {
 
 /// The comparison that a link requests.
 #[derive(Clone, Debug, PartialEq)]
-pub enum With {
+pub(crate) enum With {
     /// A valid target.
     Run(Against),
     /// A target that cannot be parsed.
@@ -203,7 +203,7 @@ pub enum With {
 
 /// The position at which a scenario opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Start {
+pub(crate) enum Start {
     /// A time, in ms.
     Instant(Ms),
     /// The time of an earlier visit, whose answers and selection are restored too.
@@ -214,7 +214,7 @@ pub enum Start {
 
 /// An error shown to the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Notice {
+pub(crate) enum Notice {
     /// The link cannot be parsed.
     DamagedLink,
     /// The link's source is stored in another browser tab's history.
@@ -237,7 +237,7 @@ pub enum Notice {
 
 /// Granularity of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
-pub enum StepSize {
+pub(crate) enum StepSize {
     /// One event of the simulation.
     #[default]
     Event,
@@ -249,7 +249,7 @@ pub enum StepSize {
 
 /// The condition that pauses playback automatically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
-pub enum StopAt {
+pub(crate) enum StopAt {
     /// The first guarantee violation.
     #[default]
     FirstViolation,
@@ -265,7 +265,7 @@ pub enum StopAt {
 
 /// Tabs of the panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
-pub enum Tab {
+pub(crate) enum Tab {
     /// The lesson's text, which is in the caption. The panel shows [`Self::Why`].
     #[default]
     Lesson,
@@ -287,7 +287,7 @@ pub enum Tab {
 
 /// A colour theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
-pub enum Theme {
+pub(crate) enum Theme {
     /// Follows the system preference.
     #[default]
     System,
@@ -311,7 +311,7 @@ impl Tab {
     ];
 
     /// Returns the name used in element ids, the style sheet and session storage.
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Self::Lesson => "lesson",
             Self::Why => "why",
@@ -325,14 +325,14 @@ impl Tab {
     }
 
     /// Parses a name returned by [`Self::word`].
-    pub fn of_word(word: &str) -> Option<Self> {
+    pub(crate) fn of_word(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|tab| tab.word() == word)
     }
 }
 
 impl Theme {
     /// The value of `data-theme`, and of the stored setting.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::System => "system",
             Self::Light => "light",
@@ -341,7 +341,7 @@ impl Theme {
     }
 
     /// Parses a stored setting, falling back to [`Self::System`].
-    pub fn of_name(name: &str) -> Self {
+    pub(crate) fn of_name(name: &str) -> Self {
         match name {
             "light" => Self::Light,
             "dark" => Self::Dark,

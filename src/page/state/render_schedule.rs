@@ -28,7 +28,7 @@ const REST_FRAMES: u8 = 8;
 
 /// The work done in one animation frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RenderScope {
+pub(crate) enum RenderScope {
     /// Paint animations without rendering.
     Paint,
     /// Render the stage.
@@ -41,7 +41,7 @@ pub enum RenderScope {
 
 /// Scheduler that assigns rendering work to animation frames.
 #[derive(Clone, Copy, Debug)]
-pub struct RenderSchedule {
+pub(crate) struct RenderSchedule {
     stage_ms: f64,
     rest_ms: f64,
     /// Frames since the last stage render.
@@ -81,7 +81,7 @@ impl Default for RenderSchedule {
 
 impl RenderSchedule {
     /// Returns the work for the frame at `real_ms`. `changed` is true if an event ran in it.
-    pub fn turn(&mut self, real_ms: f64, changed: bool) -> RenderScope {
+    pub(crate) fn turn(&mut self, real_ms: f64, changed: bool) -> RenderScope {
         self.late |= changed;
         if std::mem::take(&mut self.held) {
             // Bound the delay, or continuous scrubbing would starve the rest of the page.
@@ -113,7 +113,7 @@ impl RenderSchedule {
     }
 
     /// Records a stage render.
-    pub fn drawn(&mut self, real_ms: f64) {
+    pub(crate) fn drawn(&mut self, real_ms: f64) {
         self.stage_ms = real_ms;
         self.between = 0;
         self.late = false;
@@ -121,7 +121,7 @@ impl RenderSchedule {
     }
 
     /// Sets whether the stage has no moving tokens and can render less often.
-    pub fn keep_steady(&mut self, steady: bool) {
+    pub(crate) fn keep_steady(&mut self, steady: bool) {
         self.steady = steady;
     }
 
@@ -133,7 +133,7 @@ impl RenderSchedule {
 
     /// Schedules the rest of the page right after a step: the next frame displays the stage, and
     /// the one after it renders the rest.
-    pub fn hurry(&mut self) {
+    pub(crate) fn hurry(&mut self) {
         (self.rest_ms, self.since_rest) = (f64::MIN, REST_FRAMES);
         self.held = true;
     }
@@ -146,12 +146,12 @@ impl RenderSchedule {
     }
 
     /// Whether the rest of the page lags behind the stage.
-    pub fn is_behind(&self) -> bool {
+    pub(crate) fn is_behind(&self) -> bool {
         self.behind
     }
 
     /// Records that the rest of the page has caught up with the stage.
-    pub fn caught_up(&mut self, real_ms: f64) {
+    pub(crate) fn caught_up(&mut self, real_ms: f64) {
         (self.rest_ms, self.since_rest) = (real_ms, 0);
         self.only_pictures_ms = None;
         self.behind = false;

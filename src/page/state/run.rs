@@ -23,7 +23,7 @@ use lockstep_view::timeline::Timeline;
 const MAX_DECISION_SPEED: f64 = 2.0;
 
 /// A session and the data derived from its facts.
-pub struct RunData {
+pub(crate) struct RunData {
     /// The simulation session.
     pub session: Session,
     /// View model of the timeline.
@@ -54,7 +54,7 @@ pub struct RunData {
 
 impl RunData {
     /// Returns the fact index for explanations, with all recorded facts.
-    pub fn ledger(&self) -> Ref<'_, FactIndex> {
+    pub(crate) fn ledger(&self) -> Ref<'_, FactIndex> {
         self.index(self.session.recorded_facts().len());
         self.ledger.borrow()
     }
@@ -89,7 +89,7 @@ impl RunData {
 
     /// Returns a copy of the world advanced to `now_ms`, which is at or after the current event.
     /// Queries then see the clock's time instead of the last event's.
-    pub fn world_at(&self, now_ms: Ms) -> World {
+    pub(crate) fn world_at(&self, now_ms: Ms) -> World {
         let mut world = self.session.world().clone();
         world.wait_until(now_ms);
         world
@@ -239,7 +239,7 @@ impl RunData {
 
 /// Read access to [`RunData`]. Only the app writes, and it holds no borrow across a render.
 #[derive(Clone)]
-pub struct RunHandle(Rc<RefCell<RunData>>);
+pub(crate) struct RunHandle(Rc<RefCell<RunData>>);
 
 impl PartialEq for RunHandle {
     fn eq(&self, other: &Self) -> bool {
@@ -255,7 +255,7 @@ impl std::fmt::Debug for RunHandle {
 
 impl RunHandle {
     /// Borrows the current state.
-    pub fn read(&self) -> Ref<'_, RunData> {
+    pub(crate) fn read(&self) -> Ref<'_, RunData> {
         self.0.borrow()
     }
 }

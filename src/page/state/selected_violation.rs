@@ -9,7 +9,7 @@ use super::run::RunData;
 
 /// A violation report and the world at the time of the violation.
 #[derive(Debug)]
-pub struct SelectedViolation {
+pub(crate) struct SelectedViolation {
     /// The violation report.
     pub story: ViolationReport,
     /// The world at the violation, used to resolve names and to start what-if branches.
@@ -24,7 +24,7 @@ impl SelectedViolation {
     }
 
     /// Returns the number of the violating event.
-    pub fn event(&self) -> u32 {
+    pub(crate) fn event(&self) -> u32 {
         self.story.breach.event
     }
 }

@@ -14,7 +14,7 @@ const LEGEND: &str = "lockstep.legend";
 
 /// Theme, language and legend settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Settings {
+pub(crate) struct Settings {
     /// Chosen theme.
     pub theme: Theme,
     /// Chosen language, or the browser's.
@@ -25,7 +25,7 @@ pub struct Settings {
 
 impl Settings {
     /// Loads the settings, using defaults for those that are not stored.
-    pub fn load() -> Self {
+    pub(crate) fn load() -> Self {
         let setting = |key, parameter| option(parameter).or_else(|| read(key));
         let theme = setting(THEME, "theme").map_or(Theme::System, |name| Theme::of_name(&name));
         let tag = setting(LOCALE, "lang")
@@ -37,7 +37,7 @@ impl Settings {
 
     /// Applies the settings to the root element and, if `remember` is set, persists them. Returns
     /// whether the effective theme is dark.
-    pub fn apply(self, remember: bool) -> bool {
+    pub(crate) fn apply(self, remember: bool) -> bool {
         if remember {
             write(THEME, self.theme.name());
             write(LOCALE, self.locale.tag());
@@ -62,7 +62,7 @@ impl Settings {
 
 /// Toggles presentation mode in the style sheet. The attribute is on the root element, because all
 /// sizes are relative to it.
-pub fn present(on: bool) {
+pub(crate) fn present(on: bool) {
     if let Some(root) = window().and_then(|window| window.document()?.document_element()) {
         // Fails only for an invalid attribute name.
         let _ = root.toggle_attribute_with_force("data-present", on);

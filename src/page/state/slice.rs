@@ -5,18 +5,18 @@
 
 /// Real time of the slice that runs in the handler of a request, in ms. Work that fits in it shows
 /// no progress.
-pub const FIRST_SLICE_MS: f64 = 30.0;
+pub(crate) const FIRST_SLICE_MS: f64 = 30.0;
 
 /// Real time of every later slice, in ms.
-pub const SLICE_MS: f64 = 20.0;
+pub(crate) const SLICE_MS: f64 = 20.0;
 
 /// Simulation events in one unit of work. Reading the clock after every event would slow down
 /// light runs, and an event of a heavy run can take milliseconds.
-pub const EVENTS_PER_UNIT: usize = 8;
+pub(crate) const EVENTS_PER_UNIT: usize = 8;
 
 /// The state of work after a unit or a slice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Status {
+pub(crate) enum Status {
     /// Work remains.
     Pending,
     /// The work is complete.
@@ -25,7 +25,7 @@ pub enum Status {
 
 impl Status {
     /// Returns [`Self::Done`] if `is_done`.
-    pub fn done_if(is_done: bool) -> Self {
+    pub(crate) fn done_if(is_done: bool) -> Self {
         if is_done {
             Self::Done
         } else {
@@ -36,25 +36,25 @@ impl Status {
 
 /// A budget of real time.
 #[derive(Clone, Copy, Debug)]
-pub struct Slice<C> {
+pub(crate) struct Slice<C> {
     clock: C,
     end_ms: f64,
 }
 
 impl<C: Fn() -> f64> Slice<C> {
     /// Starts a slice of `budget_ms`. `clock` returns the real time in ms.
-    pub fn new(clock: C, budget_ms: f64) -> Self {
+    pub(crate) fn new(clock: C, budget_ms: f64) -> Self {
         Self { end_ms: clock() + budget_ms, clock }
     }
 
     /// Whether the budget is spent.
-    pub fn is_over(&self) -> bool {
+    pub(crate) fn is_over(&self) -> bool {
         (self.clock)() >= self.end_ms
     }
 
     /// Calls `unit` until the work is done or the budget is spent. At least one unit runs, so that
     /// work advances on any machine.
-    pub fn run(&self, mut unit: impl FnMut() -> Status) -> Status {
+    pub(crate) fn run(&self, mut unit: impl FnMut() -> Status) -> Status {
         loop {
             let status = unit();
             if status == Status::Done || self.is_over() {
@@ -66,7 +66,7 @@ impl<C: Fn() -> f64> Slice<C> {
 
 /// Returns how far `at` is on the way from `from` to `to`, in percent. The result is below 100,
 /// because it describes unfinished work.
-pub fn percent(from: i64, at: i64, to: i64) -> u8 {
+pub(crate) fn percent(from: i64, at: i64, to: i64) -> u8 {
     let share = at.saturating_sub(from) as f64 / to.saturating_sub(from).max(1) as f64;
     (share * 100.0).clamp(0.0, 99.0) as u8
 }

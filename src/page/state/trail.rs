@@ -21,9 +21,9 @@ use lockstep_view::itinerary::{
 use super::flow::Flow;
 
 /// Real time of a wave that is not hurried, in ms.
-pub const WAVE_MS: f64 = 440.0;
+pub(crate) const WAVE_MS: f64 = 440.0;
 /// Shortest wave: five frames at 60 Hz.
-pub const MIN_WAVE_MS: f64 = 80.0;
+pub(crate) const MIN_WAVE_MS: f64 = 80.0;
 /// A leg into or out of a delay level passes the commit log, and takes this much longer.
 const DELAY_LEG_FACTOR: f64 = 2.5;
 /// Speed from which tokens no longer travel one by one.
@@ -59,7 +59,7 @@ const RAMP: f64 = 0.85;
 
 /// How fast the trail follows the session.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Pace {
+pub(crate) enum Pace {
     /// The user stepped forward; the clock is stopped.
     Step,
     /// The clock runs at this speed and never waits.
@@ -69,7 +69,7 @@ pub enum Pace {
 }
 
 /// The wave in progress.
-pub struct Travel {
+pub(crate) struct Travel {
     /// Its legs.
     pub wave: Wave,
     /// The state that the stage shows meanwhile.
@@ -98,7 +98,7 @@ fn are_independent(first: &Wave, second: &Wave) -> bool {
 
 /// The stage's position in one run.
 #[derive(Default)]
-pub struct Trail {
+pub(crate) struct Trail {
     /// The last event whose waves are queued.
     event: u32,
     /// Waves that wait, each with the real time by which it has to arrive.
@@ -127,14 +127,14 @@ pub struct Trail {
 
 impl Trail {
     /// Jumps to the session's present without animation.
-    pub fn jump(&mut self, session: &Session) {
+    pub(crate) fn jump(&mut self, session: &Session) {
         let open_consumer = self.open_consumer.clone();
         let queue_count = self.queue_count;
         *self = Self { event: session.event(), open_consumer, queue_count, ..Self::default() };
     }
 
     /// Jumps if the session has moved without [`Self::follow`], as in a seek or a step back.
-    pub fn sync(&mut self, session: &Session) {
+    pub(crate) fn sync(&mut self, session: &Session) {
         if !self.has_followed(session) {
             self.jump(session);
         }
@@ -146,7 +146,7 @@ impl Trail {
 
     /// Queues everything that moved since the last call. `index` is only called when single tokens
     /// travel, so a heavy run does not pay for indexing its facts.
-    pub fn follow<I: std::ops::Deref<Target = FactIndex>>(
+    pub(crate) fn follow<I: std::ops::Deref<Target = FactIndex>>(
         &mut self,
         session: &Session,
         index: impl FnOnce() -> I,
@@ -225,7 +225,7 @@ impl Trail {
     }
 
     /// Advances by `passed_ms` of real time. Returns true if the stage has to be rendered.
-    pub fn advance(&mut self, session: &Session, passed_ms: f64) -> bool {
+    pub(crate) fn advance(&mut self, session: &Session, passed_ms: f64) -> bool {
         let flow_ended = self.flow.decay(passed_ms);
         self.real_ms += passed_ms;
         self.load *= (-passed_ms / LOAD_WINDOW_MS).exp();
@@ -291,17 +291,17 @@ impl Trail {
     }
 
     /// Returns the wave in progress; None when the stage shows the session's present.
-    pub fn travel(&self) -> Option<&Travel> {
+    pub(crate) fn travel(&self) -> Option<&Travel> {
         self.travel.as_ref()
     }
 
     /// Returns the recent traffic that was not shown token by token.
-    pub fn flow(&self) -> &Flow {
+    pub(crate) fn flow(&self) -> &Flow {
         &self.flow
     }
 
     /// Whether animation frames are needed even though the clock may be stopped.
-    pub fn is_active(&self) -> bool {
+    pub(crate) fn is_active(&self) -> bool {
         self.travel.is_some() || !self.flow.is_empty()
     }
 }

@@ -21,11 +21,11 @@ pub(crate) type Class = Cow<'static, str>;
 
 /// Builder for the children of an SVG group.
 #[derive(Default)]
-pub struct Draw(Vec<VNode>);
+pub(crate) struct Draw(Vec<VNode>);
 
 /// A countdown with text before and after it.
 #[derive(Clone, Default)]
-pub struct Timed {
+pub(crate) struct Timed {
     /// Text before the remaining time.
     pub before: Cow<'static, str>,
     /// Deadline.
@@ -40,17 +40,23 @@ pub struct Timed {
 
 impl Draw {
     /// Creates an empty builder.
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 
     /// Adds a rounded rectangle.
-    pub fn rect(&mut self, key: &'static str, class: impl Into<Class>, rect: Rect, radius: f64) {
+    pub(crate) fn rect(
+        &mut self,
+        key: &'static str,
+        class: impl Into<Class>,
+        rect: Rect,
+        radius: f64,
+    ) {
         self.add_rect(key, class.into(), rect, radius, None);
     }
 
     /// Adds a rounded rectangle with an inline style.
-    pub fn styled_rect(
+    pub(crate) fn styled_rect(
         &mut self,
         key: &'static str,
         class: &'static str,
@@ -78,7 +84,7 @@ impl Draw {
     }
 
     /// Adds a path.
-    pub fn path(
+    pub(crate) fn path(
         &mut self,
         key: &'static str,
         class: impl Into<Class>,
@@ -98,7 +104,13 @@ impl Draw {
     }
 
     /// Adds a circle.
-    pub fn circle(&mut self, key: &'static str, class: impl Into<Class>, at: (f64, f64), r: f64) {
+    pub(crate) fn circle(
+        &mut self,
+        key: &'static str,
+        class: impl Into<Class>,
+        at: (f64, f64),
+        r: f64,
+    ) {
         self.add_circle(key, class.into(), at, r);
     }
 
@@ -109,7 +121,7 @@ impl Draw {
     }
 
     /// Adds a ring that drains over the time `span`, clockwise from the top.
-    pub fn ring(
+    pub(crate) fn ring(
         &mut self,
         key: &'static str,
         class: &'static str,
@@ -129,14 +141,14 @@ impl Draw {
     }
 
     /// Adds a path with the given stroke width.
-    pub fn stroke(&mut self, key: &'static str, class: &'static str, d: String, width: f64) {
+    pub(crate) fn stroke(&mut self, key: &'static str, class: &'static str, d: String, width: f64) {
         let values = vec![Some(class.into()), Some(d.into()), Some(num(width).into())];
         self.0.push(tag("path", key.into(), &["class", "d", "stroke-width"], values, Vec::new()));
     }
 
     /// Adds a progress band along a path, which fills or drains over a time span. Without a span, a
     /// fixed part is drawn.
-    pub fn band(
+    pub(crate) fn band(
         &mut self,
         key: &'static str,
         class: &'static str,
@@ -168,7 +180,7 @@ impl Draw {
     }
 
     /// Adds text. It becomes a text node, so it needs no escaping.
-    pub fn text(
+    pub(crate) fn text(
         &mut self,
         key: &'static str,
         class: impl Into<Class>,
@@ -180,7 +192,7 @@ impl Draw {
     }
 
     /// Adds a countdown.
-    pub fn timed(
+    pub(crate) fn timed(
         &mut self,
         key: &'static str,
         class: impl Into<Class>,
@@ -216,7 +228,7 @@ impl Draw {
     }
 
     /// Adds a label, optionally with font size `px` and compressed to `width`.
-    pub fn label(
+    pub(crate) fn label(
         &mut self,
         key: &'static str,
         class: &'static str,
@@ -240,7 +252,7 @@ impl Draw {
     }
 
     /// Adds a group at a position.
-    pub fn group(
+    pub(crate) fn group(
         &mut self,
         key: impl Into<Key>,
         class: impl Into<Class>,
@@ -251,7 +263,7 @@ impl Draw {
     }
 
     /// Adds a group that is highlighted together with the subject `of`.
-    pub fn part(
+    pub(crate) fn part(
         &mut self,
         key: impl Into<Key>,
         class: impl Into<Class>,
@@ -282,7 +294,7 @@ impl Draw {
     }
 
     /// Adds a group that represents a subject at a specific event.
-    pub fn moment(
+    pub(crate) fn moment(
         &mut self,
         key: impl Into<Key>,
         class: impl Into<Class>,
@@ -295,7 +307,7 @@ impl Draw {
     }
 
     /// Adds a group that represents a broker (`b`) or proxy (`p`), identified by its index.
-    pub fn machine(
+    pub(crate) fn machine(
         &mut self,
         key: impl Into<Key>,
         class: &'static str,
@@ -331,12 +343,12 @@ impl Draw {
     }
 
     /// Adds an arbitrary node, which must have a key.
-    pub fn node(&mut self, node: Html) {
+    pub(crate) fn node(&mut self, node: Html) {
         self.0.push(node);
     }
 
     /// Returns the accumulated children.
-    pub fn finish(self) -> Html {
+    pub(crate) fn finish(self) -> Html {
         Html::from_iter(self.0)
     }
 }
@@ -372,7 +384,7 @@ fn tag(
 }
 
 /// Joins `base` with each class whose condition is true.
-pub fn classes(base: &'static str, more: &[(bool, &'static str)]) -> Cow<'static, str> {
+pub(crate) fn classes(base: &'static str, more: &[(bool, &'static str)]) -> Cow<'static, str> {
     let mut classes = Cow::Borrowed(base);
     for (_, class) in more.iter().filter(|(applies, _)| *applies) {
         let classes = classes.to_mut();

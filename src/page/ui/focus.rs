@@ -17,7 +17,7 @@ use crate::platform::viewport;
 const DRAWN_AFTER_MS: u32 = 60;
 
 /// Focuses the first visible element among those matching `selectors`.
-pub fn first_seen(selectors: &[&str]) {
+pub(crate) fn first_seen(selectors: &[&str]) {
     let Some(document) = document() else { return };
     let find = |selector: &&str| document.query_selector(selector).ok().flatten();
     // A hidden element refuses the focus, so try the next.
@@ -25,7 +25,7 @@ pub fn first_seen(selectors: &[&str]) {
 }
 
 /// Like [`first_seen`], but only if nothing has the focus.
-pub fn if_nowhere(selectors: &[&str]) {
+pub(crate) fn if_nowhere(selectors: &[&str]) {
     let active = document().and_then(|document| document.active_element());
     if active.is_none_or(|element| element.tag_name() == "BODY") {
         first_seen(selectors);
@@ -33,12 +33,12 @@ pub fn if_nowhere(selectors: &[&str]) {
 }
 
 /// Focuses the panel's content, or the stage if the panel is closed.
-pub fn panel() {
+pub(crate) fn panel() {
     first_seen(&["#panel-body", "#stage"]);
 }
 
 /// Moves the focus to the stage if it is inside the panel, which is about to close.
-pub fn leave_panel() {
+pub(crate) fn leave_panel() {
     let active = document().and_then(|document| document.active_element());
     if active.is_some_and(|element| matches!(element.closest(".panel"), Ok(Some(_)))) {
         first_seen(&["#stage"]);
@@ -46,7 +46,7 @@ pub fn leave_panel() {
 }
 
 /// Focuses an element and returns whether it accepted the focus.
-pub fn focus(element: &Element) -> bool {
+pub(crate) fn focus(element: &Element) -> bool {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         // Success is checked below.
         let _ = element.focus();
@@ -67,7 +67,7 @@ pub(crate) fn after_sending<E: 'static, T: Clone + 'static>(
 }
 
 /// Focuses an element after the next render, even if it is scrolled out of view.
-pub fn when_drawn(selector: &'static str) {
+pub(crate) fn when_drawn(selector: &'static str) {
     let look = move || {
         let found = document().and_then(|document| document.query_selector(selector).ok()?);
         // If the element is missing or not focusable, the focus stays where it is.
@@ -80,7 +80,7 @@ pub fn when_drawn(selector: &'static str) {
 }
 
 /// Clicks a button after the next render.
-pub fn press_when_drawn(selector: &'static str) {
+pub(crate) fn press_when_drawn(selector: &'static str) {
     let press = move || {
         let found = document().and_then(|document| document.query_selector(selector).ok()?);
         if let Some(button) = found.and_then(|found| found.dyn_into::<HtmlElement>().ok()) {
@@ -95,7 +95,7 @@ fn document() -> Option<Document> {
 }
 
 /// Whether an element is visible, inside the viewport and not scrolled out of its panel.
-pub fn is_in_view(element: &Element) -> bool {
+pub(crate) fn is_in_view(element: &Element) -> bool {
     // The selector is valid, so this cannot fail.
     let body = element.closest(".panel-body").ok().flatten();
     let shown = body.is_none_or(|body| {
@@ -129,7 +129,7 @@ fn is_lost(element: &Element) -> bool {
 
 /// Restores the focus to a nearby element when the focused one disappears.
 #[derive(Clone, Default)]
-pub struct FocusKeeper(Rc<RefCell<Last>>);
+pub(crate) struct FocusKeeper(Rc<RefCell<Last>>);
 
 /// The last focused element and its focusable ancestors, innermost first.
 #[derive(Default)]
@@ -142,7 +142,7 @@ struct Last {
 
 impl FocusKeeper {
     /// Installs the document listeners. Call once per page.
-    pub fn watch(&self) {
+    pub(crate) fn watch(&self) {
         let Some(document) = document() else { return };
         let options = EventListenerOptions::run_in_capture_phase();
         let (seen, left, pressed) = (self.clone(), self.clone(), self.clone());
@@ -170,7 +170,7 @@ impl FocusKeeper {
     }
 
     /// Schedules a focus check after the next render.
-    pub fn soon(&self) {
+    pub(crate) fn soon(&self) {
         let keeper = self.clone();
         let check = Timeout::new(DRAWN_AFTER_MS, move || keeper.keep());
         self.0.borrow_mut().check = Some(check);

@@ -30,7 +30,7 @@ const CLOSING: &str = ".,:;?)。，、：；？）";
 
 /// Context for rendering text with glossary terms.
 #[derive(Clone, PartialEq)]
-pub struct Reader {
+pub(crate) struct Reader {
     /// UI language.
     pub locale: Locale,
     /// Chapter and number of the open lesson.
@@ -41,7 +41,7 @@ pub struct Reader {
 
 impl Reader {
     /// Renders text with its glossary terms marked. `of` makes element IDs unique within a lesson.
-    pub fn told(&self, of: &str, text: &str) -> Html {
+    pub(crate) fn told(&self, of: &str, text: &str) -> Html {
         self.render(of, text, &|words| words.into())
     }
 
@@ -225,7 +225,7 @@ fn lesson_link(term: &Term, reader: &Reader, card: Option<&AttrValue>) -> Html {
 }
 
 /// Renders the list of all terms for the help dialog.
-pub fn list(reader: &Reader) -> Html {
+pub(crate) fn list(reader: &Reader) -> Html {
     html! {
         <details class="terms">
             <summary>{ GlossaryText(reader.locale).all() }</summary>

@@ -19,7 +19,7 @@ const ROW: &str = "--lit-row:var(--ink);--lit-row-w:2";
 const BAND: &str = "outline:1.5px solid var(--ink);outline-offset:-1.5px";
 
 /// Returns the CSS rules that highlight `lit`. `side` selects the run in a comparison.
-pub fn rules(lit: &[Subject], side: Option<Side>) -> String {
+pub(crate) fn rules(lit: &[Subject], side: Option<Side>) -> String {
     let (stage, run) = match side {
         None => (".stage", ""),
         Some(Side::First) => (".pair-run[data-run=\"1\"]", ":not([data-run])"),
@@ -36,7 +36,7 @@ pub fn rules(lit: &[Subject], side: Option<Side>) -> String {
 }
 
 /// Returns the subjects of a fact, most specific first.
-pub fn subjects(fact: &Fact) -> Vec<Subject> {
+pub(crate) fn subjects(fact: &Fact) -> Vec<Subject> {
     let named = participants(fact);
     let lock = match fact {
         Fact::LockGranted { queue, .. }

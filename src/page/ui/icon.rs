@@ -5,7 +5,7 @@ use yew::prelude::*;
 /// An icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "the names say it")]
-pub enum Icon {
+pub(crate) enum Icon {
     Play,
     Pause,
     Back,
@@ -83,12 +83,12 @@ impl Icon {
 }
 
 /// Renders an icon. It is hidden from screen readers, so its container needs an accessible name.
-pub fn icon(icon: Icon) -> Html {
+pub(crate) fn icon(icon: Icon) -> Html {
     sized(icon, 16)
 }
 
 /// Renders an icon at the given size.
-pub fn sized(icon: Icon, px: u32) -> Html {
+pub(crate) fn sized(icon: Icon, px: u32) -> Html {
     of_paths(icon.paths(), px)
 }
 
@@ -119,7 +119,7 @@ fn of_paths((lines, shapes): (&'static str, &'static str), px: u32) -> Html {
 }
 
 /// Renders the violation marker: a red octagon with a jagged line.
-pub fn broken_mark(px: u32) -> Html {
+pub(crate) fn broken_mark(px: u32) -> Html {
     html! {
         <svg class="broken-mark" width={px.to_string()} height={px.to_string()} viewBox="0 0 26 26" aria-hidden="true" focusable="false">
             <path class="octagon" d="M8 1h10l7 7v10l-7 7H8l-7-7V8z" />
@@ -129,7 +129,7 @@ pub fn broken_mark(px: u32) -> Html {
 }
 
 /// Renders the Lockstep logo: three bars, the last one outlined.
-pub fn logo() -> Html {
+pub(crate) fn logo() -> Html {
     html! {
         <svg class="logo" width="28" height="20" viewBox="0 0 28 20" aria-hidden="true" focusable="false">
             <rect x="0" y="1" width="7" height="18" rx="2" />

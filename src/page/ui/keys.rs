@@ -30,7 +30,7 @@ use crate::ui::presenter::slide_key;
 
 /// Properties of [`Keys`] and [`Legend`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Callback for application messages.
@@ -39,7 +39,7 @@ pub struct Props {
 
 /// Installs the global `keydown` listener. Mount it once.
 #[component]
-pub fn Keys(props: &Props) -> Html {
+pub(crate) fn Keys(props: &Props) -> Html {
     let Props { frame, on } = props;
     let teaching = use_teaching();
     let current = (frame.clone(), teaching, use_focus_view(), use_setup().shows_results);
@@ -336,7 +336,7 @@ fn for_focused_run(frame: &Rc<Frame>, msg: Msg) -> Msg {
 
 /// Help dialog that lists the keyboard shortcuts and the glossary.
 #[component]
-pub fn Legend(props: &Props) -> Html {
+pub(crate) fn Legend(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = KeysText(frame.locale);
     let dialog = use_dialog(frame.help_open);

@@ -10,7 +10,7 @@ use crate::state::frame::Frame;
 
 /// Splits text into words and separators, and flags those that look like a label (letters, then
 /// digits).
-pub fn pieces(text: &str) -> impl Iterator<Item = (&str, bool)> {
+pub(crate) fn pieces(text: &str) -> impl Iterator<Item = (&str, bool)> {
     let mut rest = text;
     std::iter::from_fn(move || {
         let first = rest.chars().next()?;
@@ -24,7 +24,7 @@ pub fn pieces(text: &str) -> impl Iterator<Item = (&str, bool)> {
 }
 
 /// Splits a label such as `A2` or `AB12` into its series and number.
-pub fn split(word: &str) -> Option<(&str, u32)> {
+pub(crate) fn split(word: &str) -> Option<(&str, u32)> {
     let digits = word.find(|c: char| c.is_ascii_digit())?;
     let (series, number) = word.split_at(digits);
     let is_series =
@@ -37,14 +37,14 @@ pub fn split(word: &str) -> Option<(&str, u32)> {
 }
 
 /// Returns the colour of a label's series, or `None` if the run has no such series.
-pub fn hue(names: &Names, word: &str) -> Option<Hue> {
+pub(crate) fn hue(names: &Names, word: &str) -> Option<Hue> {
     let (series, _) = split(word)?;
     let id: MessageGroupId = names.series(series)?;
     Some(Hue(stage::hue(names, id)))
 }
 
 /// Returns the first message, queue, consumer or producer that `text` names and the stage shows.
-pub fn subject(frame: &Frame, text: &str) -> Option<Subject> {
+pub(crate) fn subject(frame: &Frame, text: &str) -> Option<Subject> {
     let stage = &frame.stage;
     let core = frame.core.read();
     let names = &core.session.world().shared.names;

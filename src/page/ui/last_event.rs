@@ -14,7 +14,7 @@ use crate::state::deferred::Deferred;
 use crate::state::frame::Frame;
 
 /// Describes the latest notable fact in one sentence.
-pub fn last_sentence(frame: &Frame) -> Option<String> {
+pub(crate) fn last_sentence(frame: &Frame) -> Option<String> {
     sentence_at(frame, u32::MAX)
 }
 

@@ -2,7 +2,7 @@
 //! `crate::state::msg::Msg`s. Geometry code is browser-independent and tested natively.
 
 #[cfg(target_arch = "wasm32")]
-pub mod actions;
+pub(crate) mod actions;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod code;
 #[cfg(target_arch = "wasm32")]
@@ -18,25 +18,25 @@ mod dialog;
 #[cfg(target_arch = "wasm32")]
 mod download;
 #[cfg(target_arch = "wasm32")]
-pub mod draw;
+pub(crate) mod draw;
 #[cfg(target_arch = "wasm32")]
 mod element_width;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embed;
 pub(crate) mod export;
 #[cfg(target_arch = "wasm32")]
-pub mod focus;
+pub(crate) mod focus;
 #[cfg(target_arch = "wasm32")]
-pub mod glossary;
-pub mod highlight;
+pub(crate) mod glossary;
+pub(crate) mod highlight;
 #[cfg(target_arch = "wasm32")]
-pub mod icon;
+pub(crate) mod icon;
 #[cfg(target_arch = "wasm32")]
 mod job;
 #[cfg(target_arch = "wasm32")]
-pub mod keys;
+pub(crate) mod keys;
 #[cfg(target_arch = "wasm32")]
-pub mod labels;
+pub(crate) mod labels;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod last_event;
 #[cfg(target_arch = "wasm32")]
@@ -46,13 +46,13 @@ pub(crate) mod lesson;
 #[cfg(target_arch = "wasm32")]
 mod lesson_form;
 #[cfg(target_arch = "wasm32")]
-pub mod notice;
+pub(crate) mod notice;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod page_header;
-pub mod picker;
+pub(crate) mod picker;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod playground;
-pub mod plot;
+pub(crate) mod plot;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod presenter;
 #[cfg(target_arch = "wasm32")]
@@ -66,7 +66,7 @@ pub(crate) mod run_page;
 #[cfg(target_arch = "wasm32")]
 mod screen_terms;
 #[cfg(target_arch = "wasm32")]
-pub mod select;
+pub(crate) mod select;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod setup;
 #[cfg(target_arch = "wasm32")]
@@ -77,7 +77,7 @@ pub(crate) mod text_width;
 #[cfg(target_arch = "wasm32")]
 mod time_slider;
 #[cfg(target_arch = "wasm32")]
-pub mod token;
+pub(crate) mod token;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod track;
 #[cfg(target_arch = "wasm32")]

@@ -15,7 +15,7 @@ use crate::ui::icon::{icon, Icon};
 
 /// Renders the notice, if any. The live region stays mounted so that screen readers announce
 /// changes.
-pub fn notice(frame: &Frame, on: &Callback<Msg>) -> Html {
+pub(crate) fn notice(frame: &Frame, on: &Callback<Msg>) -> Html {
     let text = Shell(frame.locale);
     let message = frame.notice.as_ref().map(|notice| match notice {
         Notice::DamagedLink => text.damaged_link().to_owned(),

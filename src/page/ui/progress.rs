@@ -10,7 +10,7 @@ use crate::i18n::Locale;
 
 /// A kind of long work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Task {
+pub(crate) enum Task {
     /// Moving the run to another position.
     Seek,
     /// Searching two runs for their first divergence.
@@ -21,7 +21,7 @@ pub enum Task {
 
 /// Unfinished work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Progress {
+pub(crate) struct Progress {
     /// What is being done.
     pub task: Task,
     /// The completed share.
@@ -30,7 +30,7 @@ pub struct Progress {
 
 /// Properties of [`TaskProgress`].
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// The work; `None` when there is none.
     pub progress: Option<Progress>,
     /// UI language.
@@ -44,7 +44,7 @@ pub struct Props {
 
 /// The indicator. Its live region stays mounted so that screen readers announce the work.
 #[component]
-pub fn TaskProgress(props: &Props) -> Html {
+pub(crate) fn TaskProgress(props: &Props) -> Html {
     let Props { progress, locale, oncancel, floats } = props;
     let texts = ProgressText(*locale);
     let latest = use_mut_ref(|| oncancel.clone());

@@ -96,7 +96,7 @@ pub(super) fn producer_name(frame: &Frame, id: ProducerId) -> Option<String> {
 }
 
 /// Renders text, with spans between backticks as code.
-pub fn prose(text: &str) -> Html {
+pub(crate) fn prose(text: &str) -> Html {
     let pieces = text.split('`').enumerate().map(|(index, piece)| match index % 2 {
         1 => html! { <code key={index}>{ breakable(piece) }</code> },
         _ => html! { <span key={index}>{ piece.to_owned() }</span> },
@@ -105,7 +105,7 @@ pub fn prose(text: &str) -> Html {
 }
 
 /// Renders a path or long name with line-break opportunities after dots and slashes.
-pub fn breakable(name: &str) -> Html {
+pub(crate) fn breakable(name: &str) -> Html {
     let pieces = name.split_inclusive(['.', '/']).enumerate();
     pieces
         .map(|(index, piece)| html! { <span key={index}>{ piece.to_owned() }<wbr /></span> })

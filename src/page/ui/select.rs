@@ -7,7 +7,7 @@ use super::icon::{icon, Icon};
 
 /// One option.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Choice {
+pub(crate) struct Choice {
     /// Label.
     pub text: AttrValue,
     /// Whether it is selected.
@@ -16,7 +16,7 @@ pub struct Choice {
 
 /// Properties of [`Select`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// CSS class of the wrapper.
     pub class: &'static str,
     /// Accessible name.
@@ -29,7 +29,7 @@ pub struct Props {
 
 /// A drop-down list.
 #[component]
-pub fn Select(props: &Props) -> Html {
+pub(crate) fn Select(props: &Props) -> Html {
     let Props { class, label, choices, onchoose } = props;
     let chosen = choices.iter().position(|c| c.chosen).unwrap_or(0);
     let node = use_node_ref();

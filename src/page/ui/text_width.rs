@@ -6,18 +6,18 @@ const LETTER_W: f64 = 7.0;
 const CHARACTER_W: f64 = 12.5;
 
 /// Estimates the width of a text, in px.
-pub fn width(words: &str) -> f64 {
+pub(crate) fn width(words: &str) -> f64 {
     width_at(words, LETTER_W)
 }
 
 /// Estimates the width of a text in a font whose letters are `letter_w` wide.
-pub fn width_at(words: &str, letter_w: f64) -> f64 {
+pub(crate) fn width_at(words: &str, letter_w: f64) -> f64 {
     let character_w = letter_w * CHARACTER_W / LETTER_W;
     words.chars().map(|c| if c.is_ascii() { letter_w } else { character_w }).sum()
 }
 
 /// Truncates a name with an ellipsis to fit `room`.
-pub fn cut(name: &str, room: f64, letter_w: f64) -> String {
+pub(crate) fn cut(name: &str, room: f64, letter_w: f64) -> String {
     if width_at(name, letter_w) <= room {
         return name.to_owned();
     }

@@ -13,21 +13,21 @@ use lockstep_sim::world::World;
 use lockstep_view::actions::{machinery, ActionTarget};
 
 /// Plays a program up to `at_ms`.
-pub fn at(program: &Program, at_ms: Ms) -> Session {
+pub(super) fn at(program: &Program, at_ms: Ms) -> Session {
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(at_ms);
     session
 }
 
 /// The session's world with its clock advanced to `at_ms`.
-pub fn world_at(session: &Session, at_ms: Ms) -> World {
+pub(super) fn world_at(session: &Session, at_ms: Ms) -> World {
     let mut world = session.world().clone();
     world.wait_until(at_ms);
     world
 }
 
 /// A few subjects of every kind, each with its consumer group.
-pub fn things(run: &Run<'_>) -> Vec<(ActionTarget, Option<GroupId>)> {
+pub(super) fn things(run: &Run<'_>) -> Vec<(ActionTarget, Option<GroupId>)> {
     let (world, names) = (run.world, &run.world.shared.names);
     let spread = |count: usize, most: usize| (0..count).step_by((count / most).max(1));
     let mut subjects: Vec<Subject> = Vec::new();
@@ -56,7 +56,7 @@ pub fn things(run: &Run<'_>) -> Vec<(ActionTarget, Option<GroupId>)> {
 }
 
 /// The run's facts without command indices, which depend on the position in the journal.
-pub fn history(session: &Session) -> Vec<String> {
+pub(super) fn history(session: &Session) -> Vec<String> {
     let facts = session.facts().iter();
     let reported = facts.map(|record| match record.fact {
         Fact::CommandApplied { .. } => format!("{} applied", record.at_ms),
@@ -67,11 +67,11 @@ pub fn history(session: &Session) -> Vec<String> {
 }
 
 /// A small scenario for the menu and form tests.
-pub const SMALL: &str = "topic orders FIFO 2 queues\ngroup billing reads orders orderly, handles in 400ms\n\
+pub(super) const SMALL: &str = "topic orders FIFO 2 queues\ngroup billing reads orders orderly, handles in 400ms\n\
                      producer p1\nconsumer c1 in billing\nat 1s p1 sends A1 A2 B1\nat 30s p1 sends A7\n";
 
 /// Inspects the small scenario at a given time, after some commands.
-pub fn small<T>(at_ms: Ms, done: &[Command], look: impl Fn(&Run<'_>) -> T) -> T {
+pub(super) fn small<T>(at_ms: Ms, done: &[Command], look: impl Fn(&Run<'_>) -> T) -> T {
     let program = load(SMALL).unwrap();
     let mut session = at(&program, at_ms);
     let mut now_ms = at_ms;

@@ -7,14 +7,14 @@ use lockstep_sim::session::Session;
 
 use crate::analysis::helpers::{load_scenario, REPORTS};
 
-pub fn played(name: &str) -> Session {
+pub(super) fn played(name: &str) -> Session {
     play(&load_scenario(REPORTS, name).program)
 }
 
-pub fn written(text: &str) -> Session {
+pub(super) fn written(text: &str) -> Session {
     play(&load(text).unwrap())
 }
 
-pub fn of(session: &Session, guarantee: Guarantee) -> Verdict {
+pub(super) fn of(session: &Session, guarantee: Guarantee) -> Verdict {
     verdicts(session).into_iter().find(|v| v.guarantee == guarantee).unwrap()
 }

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
 /// The journal and model with `change` applied. An immediate change leaves both as they are.
-pub fn applied(change: &Change, program: &Program) -> (Vec<(Ms, Command)>, Model) {
+pub(crate) fn applied(change: &Change, program: &Program) -> (Vec<(Ms, Command)>, Model) {
     let (mut journal, mut model) = (program.journal(), program.model.clone());
     match change {
         Change::Now(_) => {}
@@ -39,7 +39,7 @@ pub fn applied(change: &Change, program: &Program) -> (Vec<(Ms, Command)>, Model
 }
 
 /// Replays the program with `change`. After an immediate change, runs ten minutes past the end.
-pub fn changed(program: &Program, change: &Change) -> Session {
+pub(crate) fn changed(program: &Program, change: &Change) -> Session {
     let (journal, model) = applied(change, program);
     let mut session = Session::new(program.seed, model, journal);
     session.run_until(program.until_ms);

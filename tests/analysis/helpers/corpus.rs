@@ -18,16 +18,16 @@ use lockstep_sim::session::Session;
 use crate::support;
 
 /// Folder of the public reports.
-pub const REPORTS: &str = "tests/data/scenarios/reports";
+pub(crate) const REPORTS: &str = "tests/data/scenarios/reports";
 /// Folder of the lessons.
-pub const LESSONS: &str = "www/lessons";
+pub(crate) const LESSONS: &str = "www/lessons";
 /// Folder with one scenario for each symptom of the troubleshooting checklist.
-pub const SYMPTOMS: &str = "tests/data/scenarios/symptoms";
+pub(crate) const SYMPTOMS: &str = "tests/data/scenarios/symptoms";
 /// Folder of the regression scenarios.
-pub const REGRESSIONS: &str = "tests/data/scenarios/regressions";
+pub(crate) const REGRESSIONS: &str = "tests/data/scenarios/regressions";
 
 /// A scenario file of the corpus.
-pub struct Scenario {
+pub(crate) struct Scenario {
     /// File name without its extension.
     pub name: String,
     pub program: Program,
@@ -44,30 +44,30 @@ impl Scenario {
     }
 
     /// The run, played to its end.
-    pub fn session(&self) -> &Session {
+    pub(crate) fn session(&self) -> &Session {
         self.session.get_or_init(|| play(&self.program))
     }
 
     /// The diagnosis of the whole run.
-    pub fn diagnosis(&self) -> &Diagnosis {
+    pub(crate) fn diagnosis(&self) -> &Diagnosis {
         let (session, until_ms) = (self.session(), self.program.until_ms);
         self.diagnosis
             .get_or_init(|| Diagnosis::of(session, &FactIndex::of(session.facts()), until_ms))
     }
 
     /// The problems of that diagnosis.
-    pub fn findings(&self) -> Vec<Finding> {
+    pub(crate) fn findings(&self) -> Vec<Finding> {
         self.diagnosis().findings.clone()
     }
 }
 
 /// Loads a private copy of the scenario called `name`.
-pub fn load_scenario(folder: &str, name: &str) -> Scenario {
+pub(crate) fn load_scenario(folder: &str, name: &str) -> Scenario {
     Scenario::read(&Path::new(env!("LOCKSTEP_ROOT")).join(folder).join(format!("{name}.scn")))
 }
 
 /// Loads private copies of the scenarios of a folder, sorted by name.
-pub fn load_scenarios(folder: &str) -> Vec<Scenario> {
+pub(crate) fn load_scenarios(folder: &str) -> Vec<Scenario> {
     support::files(folder).iter().map(|path| Scenario::read(path)).collect()
 }
 
@@ -90,7 +90,7 @@ static WORKERS: LazyLock<Vec<Sender<Job>>> = LazyLock::new(|| {
 ///
 /// # Panics
 /// If `check` panics. The message names every scenario that failed.
-pub fn map_scenarios<T: Send + 'static>(
+pub(crate) fn map_scenarios<T: Send + 'static>(
     folders: &[&str],
     check: impl Fn(&Scenario) -> T + Send + Sync + 'static,
 ) -> Vec<T> {
@@ -126,7 +126,7 @@ pub fn map_scenarios<T: Send + 'static>(
 }
 
 /// [`map_scenarios`] over the lessons and reports.
-pub fn map_lessons_and_reports<T: Send + 'static>(
+pub(crate) fn map_lessons_and_reports<T: Send + 'static>(
     check: impl Fn(&Scenario) -> T + Send + Sync + 'static,
 ) -> Vec<T> {
     let results = map_scenarios(&[LESSONS, REPORTS], check);
@@ -135,7 +135,7 @@ pub fn map_lessons_and_reports<T: Send + 'static>(
 }
 
 /// [`map_scenarios`] over the whole corpus.
-pub fn map_corpus<T: Send + 'static>(
+pub(crate) fn map_corpus<T: Send + 'static>(
     check: impl Fn(&Scenario) -> T + Send + Sync + 'static,
 ) -> Vec<T> {
     let results = map_scenarios(&[REPORTS, LESSONS, REGRESSIONS, SYMPTOMS], check);
@@ -144,7 +144,7 @@ pub fn map_corpus<T: Send + 'static>(
 }
 
 /// Whether `LOCKSTEP_WHOLE` is set. Without it the two slowest tests check a fixed sample.
-pub fn exhaustive() -> bool {
+pub(crate) fn exhaustive() -> bool {
     std::env::var_os("LOCKSTEP_WHOLE").is_some()
 }
 

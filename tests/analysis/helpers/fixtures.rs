@@ -8,7 +8,7 @@ use lockstep_sim::session::Session;
 use crate::analysis::helpers::findings;
 
 /// c1 hangs permanently while handling A5; c2 takes the queue when the lease expires.
-pub const HANGS: &str = "\
+pub(crate) const HANGS: &str = "\
 series A message-group order-1
 group billing reads orders orderly, handles in 1s
 consumer c1 in billing
@@ -19,7 +19,7 @@ run until 200s
 ";
 
 /// One thread, which A occupies for a minute at a time.
-pub const STARVED: &str = "\
+pub(crate) const STARVED: &str = "\
 topic orders FIFO 4 queues
 series A message-group order-1001
 series B message-group order-1003
@@ -32,7 +32,7 @@ run until 200s
 ";
 
 /// c2 stops, then c1 crashes, which leaves the group without members.
-pub const ALL_LEAVE: &str = "\
+pub(crate) const ALL_LEAVE: &str = "\
 topic orders FIFO 2 queues
 series A message-group order-1001
 producer p1 selects by hash
@@ -47,12 +47,12 @@ run until 30s
 ";
 
 /// Whether the diagnosis of `text` contains a matching problem.
-pub fn has(text: &str, predicate: impl Fn(&Cause) -> bool) -> bool {
+pub(crate) fn has(text: &str, predicate: impl Fn(&Cause) -> bool) -> bool {
     findings(text).iter().any(|f| predicate(&f.cause))
 }
 
 /// Plays and diagnoses a program.
-pub fn diagnosed(program: &Program) -> (Session, Vec<Finding>) {
+pub(crate) fn diagnosed(program: &Program) -> (Session, Vec<Finding>) {
     let session = play(program);
     let fact_index = FactIndex::of(session.facts());
     let findings = Diagnosis::of(&session, &fact_index, program.until_ms).findings;
@@ -60,7 +60,7 @@ pub fn diagnosed(program: &Program) -> (Session, Vec<Finding>) {
 }
 
 /// Two responses that carry A1 are lost, which exhausts its attempts.
-pub const LOST: &str = "\
+pub(crate) const LOST: &str = "\
 series A message-group order-1
 group billing reads orders fifo, handles in 1s, retry-max-times 1
 consumer c1 in billing simple in a loop

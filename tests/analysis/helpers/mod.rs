@@ -8,10 +8,10 @@ mod run;
 mod text;
 mod touched;
 
-pub use changes::*;
-pub use corpus::*;
-pub use fixtures::*;
-pub use repairs::Repairs;
-pub use run::*;
-pub use text::*;
-pub use touched::*;
+pub(super) use changes::*;
+pub(super) use corpus::*;
+pub(super) use fixtures::*;
+pub(super) use repairs::Repairs;
+pub(super) use run::*;
+pub(super) use text::*;
+pub(super) use touched::*;

@@ -3,7 +3,7 @@
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{Cause, Finding, Remedy, RemedyKind, SymptomKind};
 
-pub trait Repairs {
+pub(crate) trait Repairs {
     /// Returns the fixes that remove the cause, rather than reduce it or hide its effect, followed by
     /// the checks.
     fn repairs(&self) -> Vec<Change>;

@@ -8,7 +8,7 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
 /// Returns an error unless `text` is a complete sentence in `locale` with no missing argument.
-pub fn fault(locale: Locale, text: &str) -> Option<String> {
+pub(crate) fn fault(locale: Locale, text: &str) -> Option<String> {
     let ends = match locale {
         Locale::En => text.ends_with('.'),
         Locale::Zh => text.ends_with('。'),
@@ -22,7 +22,7 @@ pub fn fault(locale: Locale, text: &str) -> Option<String> {
 }
 
 /// The scenario lines of a change. Records a failure if one does not parse or the languages differ.
-pub fn lines(
+pub(crate) fn lines(
     world: &World,
     change: &Change,
     session: &Session,
@@ -48,7 +48,7 @@ pub fn lines(
 }
 
 /// Failures in the printed lines of a change.
-pub fn line_errors(world: &World, change: &Change, session: &Session) -> Vec<String> {
+pub(crate) fn line_errors(world: &World, change: &Change, session: &Session) -> Vec<String> {
     let mut faults = Vec::new();
     lines(world, change, session, &mut faults);
     faults

@@ -14,7 +14,7 @@ use lockstep_sim::protocol::fact::FactRecord;
 use lockstep_sim::world::World;
 
 /// The scope that an event may have changed.
-pub enum Touched {
+pub(crate) enum Touched {
     /// Anything.
     All,
     /// These queues of one or more consumers.
@@ -23,12 +23,12 @@ pub enum Touched {
 
 impl Touched {
     /// Whether anything may have changed.
-    pub fn is_all(&self) -> bool {
+    pub(crate) fn is_all(&self) -> bool {
         matches!(self, Self::All)
     }
 
     /// Whether the queue may have changed for any consumer.
-    pub fn holds(&self, queue: MessageQueue) -> bool {
+    pub(crate) fn holds(&self, queue: MessageQueue) -> bool {
         match self {
             Self::All => true,
             Self::Queues(queues) => queues.contains(&queue),
@@ -38,13 +38,13 @@ impl Touched {
 
 /// Watches a run event by event.
 #[derive(Default)]
-pub struct Watcher {
+pub(crate) struct Watcher {
     before: Option<World>,
 }
 
 impl Watcher {
     /// Compares the world after an event with the previous one.
-    pub fn look(&mut self, world: &World, facts: &[FactRecord]) -> Touched {
+    pub(crate) fn look(&mut self, world: &World, facts: &[FactRecord]) -> Touched {
         let before = self.before.replace(world.clone());
         let queues = before.filter(|_| facts.is_empty()).and_then(|b| entries_alone(&b, world));
         queues.map_or(Touched::All, Touched::Queues)

@@ -16,7 +16,7 @@ use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// Forms that need the whole store; they are tried first.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form {
         fits: |c| c.says("cleaner"),
         run: |c| {

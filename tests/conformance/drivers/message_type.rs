@@ -19,7 +19,7 @@ use crate::suite::support::sender::{Sender, PRODUCER, PROXY};
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.has("properties"), run: classify },
     Form { fits: |c| c.says("read topic type"), run: topic_type },
     Form { fits: |c| c.has("builder"), run: builder },

@@ -7,13 +7,13 @@
 // `let _ = case.get(..)` would bypass the check for unused inputs.
 #![deny(clippy::let_underscore_must_use)]
 
-pub mod delay;
-pub mod lifecycle;
-pub mod lock;
-pub mod message_type;
-pub mod offset;
-pub mod orderly;
-pub mod pop;
-pub mod rebalance;
-pub mod retry;
-pub mod routing;
+pub(super) mod delay;
+pub(super) mod lifecycle;
+pub(super) mod lock;
+pub(super) mod message_type;
+pub(super) mod offset;
+pub(super) mod orderly;
+pub(super) mod pop;
+pub(super) mod rebalance;
+pub(super) mod retry;
+pub(super) mod routing;

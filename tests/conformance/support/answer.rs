@@ -8,7 +8,7 @@ use crate::suite::support::case::{Case, Trouble, PROSE};
 
 /// One computed value.
 #[derive(Clone, Debug)]
-pub enum Got {
+pub(crate) enum Got {
     /// Must be equal; a number that is written with fewer digits must be the rounded one.
     Exactly(Value),
     /// The expected text must start with this; the rest is prose.
@@ -27,7 +27,7 @@ pub enum Got {
 
 /// All values computed for a case, by the names that `expect` uses.
 #[derive(Default)]
-pub struct Answer {
+pub(crate) struct Answer {
     values: BTreeMap<String, Got>,
     /// Keys that the simulation cannot observe, each with the reason.
     unverified: BTreeMap<&'static str, &'static str>,
@@ -36,7 +36,7 @@ pub struct Answer {
 
 /// What a passing case leaves unproven about the simulation.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Caveats {
+pub(crate) struct Caveats {
     /// The reason why no simulation runs the tested code.
     pub rule_only: Option<&'static str>,
     /// Expected keys that were not compared, each with the reason.
@@ -44,75 +44,75 @@ pub struct Caveats {
 }
 
 /// Result of a driver.
-pub type Outcome = Result<Answer, Trouble>;
+pub(crate) type Outcome = Result<Answer, Trouble>;
 
 impl Answer {
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 
     /// Adds a value.
-    pub fn with(mut self, key: &str, value: impl Into<Value>) -> Self {
+    pub(crate) fn with(mut self, key: &str, value: impl Into<Value>) -> Self {
         self.set(key, value);
         self
     }
 
     /// Adds a value.
-    pub fn set(&mut self, key: &str, value: impl Into<Value>) {
+    pub(crate) fn set(&mut self, key: &str, value: impl Into<Value>) {
         self.values.insert(key.to_owned(), Got::Exactly(value.into()));
     }
 
     /// Adds a text that the expected one must begin with.
-    pub fn beginning(mut self, key: &str, text: &str) -> Self {
+    pub(crate) fn beginning(mut self, key: &str, text: &str) -> Self {
         self.values.insert(key.to_owned(), Got::Beginning(text.to_owned()));
         self
     }
 
     /// Adds a text that the expected one must contain.
-    pub fn containing(mut self, key: &str, text: &str) -> Self {
+    pub(crate) fn containing(mut self, key: &str, text: &str) -> Self {
         self.values.insert(key.to_owned(), Got::Containing(text.to_owned()));
         self
     }
 
     /// Adds a number that the expected range must contain.
-    pub fn between(mut self, key: &str, number: i64) -> Self {
+    pub(crate) fn between(mut self, key: &str, number: i64) -> Self {
         self.values.insert(key.to_owned(), Got::Between(number));
         self
     }
 
     /// Adds a number that the expected one must not be below.
-    pub fn at_most(mut self, key: &str, number: i64) -> Self {
+    pub(crate) fn at_most(mut self, key: &str, number: i64) -> Self {
         self.values.insert(key.to_owned(), Got::AtMost(number));
         self
     }
 
     /// Adds a number that the expected one must not be above.
-    pub fn at_least(mut self, key: &str, number: i64) -> Self {
+    pub(crate) fn at_least(mut self, key: &str, number: i64) -> Self {
         self.values.insert(key.to_owned(), Got::AtLeast(number));
         self
     }
 
     /// Adds an endless series, of which a case lists the first elements.
-    pub fn series(mut self, key: &str, all: Vec<i64>) -> Self {
+    pub(crate) fn series(mut self, key: &str, all: Vec<i64>) -> Self {
         self.values.insert(key.to_owned(), Got::Series(all));
         self
     }
 
     /// Marks a key that the simulation cannot observe. It is reported instead of compared.
-    pub fn unverified(mut self, key: &'static str, reason: &'static str) -> Self {
+    pub(crate) fn unverified(mut self, key: &'static str, reason: &'static str) -> Self {
         self.unverified.insert(key, reason);
         self
     }
 
     /// Marks the answer as computed by code that no simulation runs.
-    pub fn rule_only(mut self, reason: &'static str) -> Self {
+    pub(crate) fn rule_only(mut self, reason: &'static str) -> Self {
         self.rule_only = Some(reason);
         self
     }
 
     /// Compares the answer with the expectations. Every expected key that is not prose must be
     /// computed or marked as unverified, and at least one must be computed.
-    pub fn compare(&self, case: &Case) -> Result<Caveats, Trouble> {
+    pub(crate) fn compare(&self, case: &Case) -> Result<Caveats, Trouble> {
         let mut caveats = Caveats { rule_only: self.rule_only, unverified: Vec::new() };
         let (mut compared, mut wrong) = (0, Vec::new());
         for (key, expected) in case.expectations() {

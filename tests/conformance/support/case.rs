@@ -7,11 +7,11 @@ use std::collections::BTreeSet;
 use serde_json::{Map, Value};
 
 /// Keys of `expect` that hold prose and are not compared.
-pub const PROSE: &[&str] = &["note", "rule", "effect", "reason", "bound", "naive_failure"];
+pub(crate) const PROSE: &[&str] = &["note", "rule", "effect", "reason", "bound", "naive_failure"];
 
 /// Reason why a case has no comparable result.
 #[derive(Debug)]
-pub enum Trouble {
+pub(crate) enum Trouble {
     /// No driver supports this form or a part of it.
     Unsupported(String),
     /// The feature is not simulated.
@@ -21,13 +21,13 @@ pub enum Trouble {
 }
 
 impl Trouble {
-    pub fn unsupported<T>(what: impl Into<String>) -> Result<T, Self> {
+    pub(crate) fn unsupported<T>(what: impl Into<String>) -> Result<T, Self> {
         Err(Self::Unsupported(what.into()))
     }
 }
 
 /// A case.
-pub struct Case {
+pub(crate) struct Case {
     pub id: String,
     pub area: String,
     pub when: String,
@@ -38,7 +38,7 @@ pub struct Case {
 
 impl Case {
     /// Reads one element of the collection.
-    pub fn parse(value: &Value) -> Result<Self, String> {
+    pub(crate) fn parse(value: &Value) -> Result<Self, String> {
         let text = |key: &str| match value.get(key) {
             Some(Value::String(text)) => Ok(text.clone()),
             _ => Err(format!("no text `{key}` in {value}")),
@@ -58,32 +58,32 @@ impl Case {
     }
 
     /// The expected values, for the comparison only.
-    pub fn expectations(&self) -> &Map<String, Value> {
+    pub(crate) fn expectations(&self) -> &Map<String, Value> {
         &self.expect
     }
 
     /// Whether `when` contains these words, ignoring case.
-    pub fn says(&self, words: &str) -> bool {
+    pub(crate) fn says(&self, words: &str) -> bool {
         self.when.to_lowercase().contains(&words.to_lowercase())
     }
 
     /// Whether a key is given.
-    pub fn has(&self, key: &str) -> bool {
+    pub(crate) fn has(&self, key: &str) -> bool {
         self.given.contains_key(key)
     }
 
     /// Whether a key is expected.
-    pub fn asks(&self, key: &str) -> bool {
+    pub(crate) fn asks(&self, key: &str) -> bool {
         self.expect.contains_key(key)
     }
 
     /// The expected keys, without prose.
-    pub fn asked(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn asked(&self) -> impl Iterator<Item = &str> {
         self.expect.keys().map(String::as_str).filter(|key| !PROSE.contains(key))
     }
 
     /// The names inside an expected object.
-    pub fn asked_in(&self, key: &str) -> Vec<&str> {
+    pub(crate) fn asked_in(&self, key: &str) -> Vec<&str> {
         match self.expect.get(key) {
             Some(Value::Object(map)) => map.keys().map(String::as_str).collect(),
             _ => Vec::new(),
@@ -91,22 +91,22 @@ impl Case {
     }
 
     /// How many elements an expected list has.
-    pub fn asked_len(&self, key: &str) -> Option<usize> {
+    pub(crate) fn asked_len(&self, key: &str) -> Option<usize> {
         self.expect.get(key)?.as_array().map(Vec::len)
     }
 
     /// The given value, without counting it as used: for recognising a form.
-    pub fn peek(&self, key: &str) -> Option<&Value> {
+    pub(crate) fn peek(&self, key: &str) -> Option<&Value> {
         self.given.get(key)
     }
 
     /// The given keys.
-    pub fn given_keys(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn given_keys(&self) -> impl Iterator<Item = &str> {
         self.given.keys().map(String::as_str)
     }
 
     /// Whether any given text, or `when`, contains these words, ignoring case.
-    pub fn mentions(&self, words: &str) -> bool {
+    pub(crate) fn mentions(&self, words: &str) -> bool {
         let words = words.to_lowercase();
         let texts = self.given.values().filter_map(Value::as_str);
         self.says(&words) || texts.into_iter().any(|text| text.to_lowercase().contains(&words))
@@ -114,31 +114,31 @@ impl Case {
 
     /// The given value, if there is one. The key counts as used, so the value must be.
     #[must_use]
-    pub fn get(&self, key: &str) -> Option<&Value> {
+    pub(crate) fn get(&self, key: &str) -> Option<&Value> {
         let value = self.given.get(key)?;
         self.read.borrow_mut().insert(key.to_owned());
         Some(value)
     }
 
     /// The given value.
-    pub fn value(&self, key: &str) -> Result<&Value, Trouble> {
+    pub(crate) fn value(&self, key: &str) -> Result<&Value, Trouble> {
         self.get(key).ok_or_else(|| Trouble::Unsupported(format!("`{key}` is not given")))
     }
 
     /// A given integer.
-    pub fn int(&self, key: &str) -> Result<i64, Trouble> {
+    pub(crate) fn int(&self, key: &str) -> Result<i64, Trouble> {
         let value = self.value(key)?;
         value.as_i64().ok_or_else(|| Trouble::Unsupported(format!("`{key}` is not a whole number")))
     }
 
     /// A given integer of a narrower type.
-    pub fn number<T: TryFrom<i64>>(&self, key: &str) -> Result<T, Trouble> {
+    pub(crate) fn number<T: TryFrom<i64>>(&self, key: &str) -> Result<T, Trouble> {
         let value = self.int(key)?;
         T::try_from(value).map_err(|_| Trouble::Unsupported(format!("`{key}` is out of range")))
     }
 
     /// A given integer, or the default.
-    pub fn int_or(&self, key: &str, otherwise: i64) -> Result<i64, Trouble> {
+    pub(crate) fn int_or(&self, key: &str, otherwise: i64) -> Result<i64, Trouble> {
         if self.has(key) {
             self.int(key)
         } else {
@@ -147,7 +147,7 @@ impl Case {
     }
 
     /// A given boolean, or the default.
-    pub fn flag_or(&self, key: &str, otherwise: bool) -> Result<bool, Trouble> {
+    pub(crate) fn flag_or(&self, key: &str, otherwise: bool) -> Result<bool, Trouble> {
         match self.get(key) {
             None => Ok(otherwise),
             Some(Value::Bool(value)) => Ok(*value),
@@ -156,13 +156,13 @@ impl Case {
     }
 
     /// A given text.
-    pub fn text(&self, key: &str) -> Result<&str, Trouble> {
+    pub(crate) fn text(&self, key: &str) -> Result<&str, Trouble> {
         let value = self.value(key)?;
         value.as_str().ok_or_else(|| Trouble::Unsupported(format!("`{key}` is not a text")))
     }
 
     /// A given list.
-    pub fn list(&self, key: &str) -> Result<&[Value], Trouble> {
+    pub(crate) fn list(&self, key: &str) -> Result<&[Value], Trouble> {
         match self.value(key)? {
             Value::Array(list) => Ok(list),
             _ => Trouble::unsupported(format!("`{key}` is not a list")),
@@ -170,26 +170,26 @@ impl Case {
     }
 
     /// A given list of integers.
-    pub fn ints(&self, key: &str) -> Result<Vec<i64>, Trouble> {
+    pub(crate) fn ints(&self, key: &str) -> Result<Vec<i64>, Trouble> {
         let read = |value: &Value| value.as_i64();
         let all: Option<Vec<i64>> = self.list(key)?.iter().map(read).collect();
         all.ok_or_else(|| Trouble::Unsupported(format!("`{key}` is not a list of whole numbers")))
     }
 
     /// A given list of texts.
-    pub fn texts(&self, key: &str) -> Result<Vec<&str>, Trouble> {
+    pub(crate) fn texts(&self, key: &str) -> Result<Vec<&str>, Trouble> {
         let all: Option<Vec<&str>> = self.list(key)?.iter().map(Value::as_str).collect();
         all.ok_or_else(|| Trouble::Unsupported(format!("`{key}` is not a list of texts")))
     }
 
     /// A given object.
-    pub fn object(&self, key: &str) -> Result<&Map<String, Value>, Trouble> {
+    pub(crate) fn object(&self, key: &str) -> Result<&Map<String, Value>, Trouble> {
         let value = self.value(key)?;
         value.as_object().ok_or_else(|| Trouble::Unsupported(format!("`{key}` is not an object")))
     }
 
     /// Fails if the key is given with another value. For conditions that the simulation fixes.
-    pub fn must_be(&self, key: &str, value: impl Into<Value>) -> Result<(), Trouble> {
+    pub(crate) fn must_be(&self, key: &str, value: impl Into<Value>) -> Result<(), Trouble> {
         let value = value.into();
         match self.get(key) {
             Some(given) if *given != value => {
@@ -201,7 +201,7 @@ impl Case {
 
     /// Fails as unsupported if the key is given with another value. For conditions that select a
     /// form.
-    pub fn only_if(&self, key: &str, value: impl Into<Value>) -> Result<(), Trouble> {
+    pub(crate) fn only_if(&self, key: &str, value: impl Into<Value>) -> Result<(), Trouble> {
         let value = value.into();
         match self.get(key) {
             Some(given) if *given != value => Trouble::unsupported(format!("`{key}` = {given}")),
@@ -210,12 +210,12 @@ impl Case {
     }
 
     /// The integers in `when`, in order; `a..b` expands to the whole range.
-    pub fn numbers_said(&self) -> Vec<i64> {
+    pub(crate) fn numbers_said(&self) -> Vec<i64> {
         numbers_in(&self.when)
     }
 
     /// Given keys that the driver never read.
-    pub fn unread(&self) -> Vec<String> {
+    pub(crate) fn unread(&self) -> Vec<String> {
         let read = self.read.borrow();
         self.given.keys().filter(|key| !read.contains(*key)).cloned().collect()
     }
@@ -223,7 +223,7 @@ impl Case {
 
 /// The integers in a text; `a..b` expands to the whole range. Digits within a word (`q0`, `4.x`)
 /// are ignored.
-pub fn numbers_in(text: &str) -> Vec<i64> {
+pub(crate) fn numbers_in(text: &str) -> Vec<i64> {
     let mut found = Vec::new();
     for word in text.split(|c: char| c.is_whitespace() || "(),;[]=".contains(c)) {
         if let Some((from, to)) = word.split_once("..") {

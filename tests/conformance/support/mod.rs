@@ -1,11 +1,11 @@
 //! Case parsing, comparison, reporting and simulation set-up for the drivers.
 
-pub mod answer;
-pub mod case;
-pub mod pop_stage;
-pub mod popper;
-pub mod report;
-pub mod run;
-pub mod sender;
-pub mod stage;
-pub mod version;
+pub(super) mod answer;
+pub(super) mod case;
+pub(super) mod pop_stage;
+pub(super) mod popper;
+pub(super) mod report;
+pub(super) mod run;
+pub(super) mod sender;
+pub(super) mod stage;
+pub(super) mod version;

@@ -21,12 +21,12 @@ use lockstep_sim::world::World;
 use crate::suite::support::case::Trouble;
 
 /// The topic.
-pub const TOPIC: &str = "T";
+pub(crate) const TOPIC: &str = "T";
 /// The consumer group.
-pub const GROUP: &str = "G";
+pub(crate) const GROUP: &str = "G";
 
 /// Commands scheduled before the run starts.
-pub struct Plan {
+pub(crate) struct Plan {
     pub model: Model,
     pub journal: Vec<(Ms, Command)>,
     queues: u16,
@@ -34,7 +34,7 @@ pub struct Plan {
 }
 
 /// A run.
-pub struct PopRun {
+pub(crate) struct PopRun {
     pub world: World,
     journal: Vec<(Ms, Command)>,
     pub facts: Vec<(Ms, Fact)>,
@@ -44,29 +44,29 @@ pub struct PopRun {
 }
 
 impl Plan {
-    pub fn new(version: Version, queues: u16) -> Self {
+    pub(crate) fn new(version: Version, queues: u16) -> Self {
         Self { model: Model::of(version), journal: Vec::new(), queues, kind: TopicType::Fifo }
     }
 
-    pub fn newest(queues: u16) -> Self {
+    pub(crate) fn newest(queues: u16) -> Self {
         Self::new(Version(5, 3, 3), queues)
     }
 
-    pub fn kind(mut self, kind: TopicType) -> Self {
+    pub(crate) fn kind(mut self, kind: TopicType) -> Self {
         self.kind = kind;
         self
     }
 
-    pub fn at(&mut self, at_ms: Ms, command: Command) -> &mut Self {
+    pub(crate) fn at(&mut self, at_ms: Ms, command: Command) -> &mut Self {
         self.journal.push((at_ms, command));
         self
     }
 
-    pub fn pop(&mut self, at_ms: Ms, command: PopCommand) -> &mut Self {
+    pub(crate) fn pop(&mut self, at_ms: Ms, command: PopCommand) -> &mut Self {
         self.at(at_ms, Command::Pop(command))
     }
 
-    pub fn set(&mut self, setting: PopSetting) -> &mut Self {
+    pub(crate) fn set(&mut self, setting: PopSetting) -> &mut Self {
         self.at(
             0,
             Command::SetGroup { group: GROUP.to_owned(), setting: GroupSetting::Pop(setting) },
@@ -74,7 +74,7 @@ impl Plan {
     }
 
     /// Sends messages directly to a broker queue.
-    pub fn store(&mut self, at_ms: Ms, queue: u16, labels: &[(String, u32)]) -> &mut Self {
+    pub(crate) fn store(&mut self, at_ms: Ms, queue: u16, labels: &[(String, u32)]) -> &mut Self {
         let producer = format!("to-{queue}-{at_ms}");
         let messages =
             labels.iter().map(|(series, number)| MessageSpec::new(series, *number)).collect();
@@ -90,12 +90,12 @@ impl Plan {
     }
 
     /// `count` messages of one message group in a queue.
-    pub fn fill(&mut self, at_ms: Ms, queue: u16, count: u32) -> &mut Self {
+    pub(crate) fn fill(&mut self, at_ms: Ms, queue: u16, count: u32) -> &mut Self {
         let labels: Vec<(String, u32)> = (0..count).map(|n| ("m".to_owned(), n)).collect();
         self.store(at_ms, queue, &labels)
     }
 
-    pub fn handle(
+    pub(crate) fn handle(
         &mut self,
         label: Option<(&str, u32)>,
         attempts: Attempts,
@@ -108,12 +108,12 @@ impl Plan {
         self.at(0, Command::Handle(rule));
     }
 
-    pub fn start(&mut self, at_ms: Ms, name: &str, kind: GrpcKind) -> &mut Self {
+    pub(crate) fn start(&mut self, at_ms: Ms, name: &str, kind: GrpcKind) -> &mut Self {
         let (name, group) = (name.to_owned(), GROUP.to_owned());
         self.pop(at_ms, PopCommand::Start { name, group, kind, threads: None })
     }
 
-    pub fn run(self) -> PopRun {
+    pub(crate) fn run(self) -> PopRun {
         let subscriptions = vec![Subscription { topic: TOPIC.to_owned(), tags: Vec::new() }];
         let mut journal = vec![
             Command::CreateTopic {
@@ -146,7 +146,7 @@ impl Plan {
 
 impl PopRun {
     /// Runs everything up to an instant, that instant included.
-    pub fn until(&mut self, at_ms: Ms) -> Result<(), Trouble> {
+    pub(crate) fn until(&mut self, at_ms: Ms) -> Result<(), Trouble> {
         while self.world.next_event_at().is_some_and(|next_ms| next_ms <= at_ms) {
             if let Some((
                 _,
@@ -172,7 +172,7 @@ impl PopRun {
         Ok(())
     }
 
-    pub fn queue(&self, id: u16) -> MessageQueue {
+    pub(crate) fn queue(&self, id: u16) -> MessageQueue {
         let topic = self.world.shared.names.topic(TOPIC).unwrap_or(TopicId(2));
         MessageQueue { topic, broker: BrokerId(0), id }
     }
@@ -191,7 +191,7 @@ impl PopRun {
     }
 
     /// Schedules a POP and returns its request number.
-    pub fn pop(&mut self, at_ms: Ms, change: impl FnOnce(&mut PopRequest)) -> u32 {
+    pub(crate) fn pop(&mut self, at_ms: Ms, change: impl FnOnce(&mut PopRequest)) -> u32 {
         let rpc = self.rpc();
         let mut request = PopRequest {
             from: Party::Proxy(ProxyId(0)),
@@ -215,7 +215,7 @@ impl PopRun {
 
     /// Schedules an acknowledgement (`None`) or an invisible time change and returns its request
     /// number.
-    pub fn settle(&mut self, at_ms: Ms, handle: Handle, change_ms: Option<Ms>) -> u32 {
+    pub(crate) fn settle(&mut self, at_ms: Ms, handle: Handle, change_ms: Option<Ms>) -> u32 {
         let rpc = self.rpc();
         self.arrive(
             at_ms,
@@ -225,7 +225,7 @@ impl PopRun {
     }
 
     /// The broker's response code for a request of [`PopRun::settle`].
-    pub fn code(&self, token: u32) -> Option<AckCode> {
+    pub(crate) fn code(&self, token: u32) -> Option<AckCode> {
         self.answers.iter().find(|(t, _)| *t == token).and_then(|(_, packet)| match packet {
             PopPacket::Settled { code, .. } => Some(*code),
             _ => None,
@@ -233,7 +233,7 @@ impl PopRun {
     }
 
     /// The broker's status for a POP.
-    pub fn status(&self, token: u32) -> Option<PopStatus> {
+    pub(crate) fn status(&self, token: u32) -> Option<PopStatus> {
         self.answers.iter().find(|(t, _)| *t == token).and_then(|(_, packet)| match packet {
             PopPacket::Popped { status, .. } => Some(*status),
             _ => None,
@@ -241,7 +241,7 @@ impl PopRun {
     }
 
     /// Deliveries in order: instant, label, offset, earlier deliveries.
-    pub fn popped(&self) -> Vec<(Ms, String, u32, u32)> {
+    pub(crate) fn popped(&self) -> Vec<(Ms, String, u32, u32)> {
         let of = |(at_ms, fact): &(Ms, Fact)| match fact {
             Fact::Pop(PopFact::Popped { msg, offset, attempt, .. }) => Some((
                 *at_ms,
@@ -256,7 +256,7 @@ impl PopRun {
 
     /// Handle of the latest delivery of an offset. If it was never delivered, the latest handle
     /// with its offset replaced.
-    pub fn handle(&self, id: u16, offset: i64) -> Option<Handle> {
+    pub(crate) fn handle(&self, id: u16, offset: i64) -> Option<Handle> {
         let queue = self.queue(id);
         let of = |exact: bool| {
             self.facts.iter().rev().find_map(|(at_ms, fact)| match fact {
@@ -281,18 +281,18 @@ impl PopRun {
     }
 
     /// Times of the matching POP facts.
-    pub fn when(&self, wanted: impl Fn(&PopFact) -> bool) -> Vec<Ms> {
+    pub(crate) fn when(&self, wanted: impl Fn(&PopFact) -> bool) -> Vec<Ms> {
         let is = |fact: &Fact| matches!(fact, Fact::Pop(fact) if wanted(fact));
         self.facts.iter().filter(|(_, fact)| is(fact)).map(|(at_ms, _)| *at_ms).collect()
     }
 
     /// Times of the matching facts.
-    pub fn all(&self, wanted: impl Fn(&Fact) -> bool) -> Vec<Ms> {
+    pub(crate) fn all(&self, wanted: impl Fn(&Fact) -> bool) -> Vec<Ms> {
         self.facts.iter().filter(|(_, fact)| wanted(fact)).map(|(at_ms, _)| *at_ms).collect()
     }
 
     /// Listener calls: instant and label.
-    pub fn calls(&self) -> Vec<(Ms, String)> {
+    pub(crate) fn calls(&self) -> Vec<(Ms, String)> {
         let of = |(at_ms, fact): &(Ms, Fact)| match fact {
             Fact::HandlingStarted { msg, .. } => {
                 Some((*at_ms, self.world.shared.label(*msg).to_string()))
@@ -302,12 +302,12 @@ impl PopRun {
         self.facts.iter().filter_map(of).collect()
     }
 
-    pub fn committed(&self, id: u16) -> Option<i64> {
+    pub(crate) fn committed(&self, id: u16) -> Option<i64> {
         self.world.brokers.first()?.offsets.get(&(GroupId(0), self.queue(id))).copied()
     }
 
     /// Overwrites the consumer offset.
-    pub fn set_committed(&mut self, id: u16, offset: i64) {
+    pub(crate) fn set_committed(&mut self, id: u16, offset: i64) {
         let queue = self.queue(id);
         if let Some(broker) = self.world.brokers.first_mut() {
             Rc::make_mut(broker).offsets.insert((GroupId(0), queue), offset);
@@ -315,7 +315,7 @@ impl PopRun {
     }
 
     /// Removes the oldest messages of a queue, as retention does.
-    pub fn set_min(&mut self, id: u16, min: i64) {
+    pub(crate) fn set_min(&mut self, id: u16, min: i64) {
         let queue = self.queue(id);
         if let Some(broker) = self.world.brokers.first_mut() {
             Rc::make_mut(broker).store.set_min_offset(queue, min);
@@ -323,7 +323,7 @@ impl PopRun {
     }
 
     /// Sets the origin of the lock-free timer's ticks.
-    pub fn set_wheel_origin(&mut self, origin_ms: Ms) {
+    pub(crate) fn set_wheel_origin(&mut self, origin_ms: Ms) {
         if let Some(broker) = self.world.brokers.first_mut() {
             Rc::make_mut(broker).pop.wheel.origin_ms = Some(origin_ms);
         }
@@ -331,7 +331,7 @@ impl PopRun {
 }
 
 /// `a1` as a label: series and number.
-pub fn label(text: &str) -> Option<(String, u32)> {
+pub(crate) fn label(text: &str) -> Option<(String, u32)> {
     let text = text.split('(').next().unwrap_or_default().trim();
     let digits = text.len() - text.chars().rev().take_while(char::is_ascii_digit).count();
     Some((text[..digits].to_owned(), text[digits..].parse().ok()?))

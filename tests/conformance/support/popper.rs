@@ -17,14 +17,14 @@ const ME: Party = Party::Proxy(ProxyId(0));
 const INVISIBLE_MS: Ms = 60_000;
 
 /// The client.
-pub struct Popper {
+pub(crate) struct Popper {
     pub run: Run,
     ordered: bool,
     tokens: u32,
 }
 
 impl Popper {
-    pub fn new(run: Run, ordered: bool) -> Self {
+    pub(crate) fn new(run: Run, ordered: bool) -> Self {
         Self { run, ordered, tokens: 1_000_000 }
     }
 
@@ -41,7 +41,7 @@ impl Popper {
     }
 
     /// Pops up to `max` messages of queue 0 and returns them with their receipt handles.
-    pub fn pop(&mut self, max: u32) -> Result<Vec<Handle>, Trouble> {
+    pub(crate) fn pop(&mut self, max: u32) -> Result<Vec<Handle>, Trouble> {
         let rpc = self.rpc();
         let topic = self.run.world.shared.names.topic(TOPIC).unwrap_or(TopicId(u16::MAX));
         let born_ms = self.run.world.now_ms();
@@ -80,7 +80,7 @@ impl Popper {
     }
 
     /// Acknowledges.
-    pub fn ack(&mut self, handles: &[Handle]) -> Result<(), Trouble> {
+    pub(crate) fn ack(&mut self, handles: &[Handle]) -> Result<(), Trouble> {
         for handle in handles {
             let rpc = self.rpc();
             let (group, handle) = (GroupId(0), std::rc::Rc::new(*handle));
@@ -90,7 +90,7 @@ impl Popper {
     }
 
     /// Whether a message in flight blocks queue 0.
-    pub fn blocked(&self) -> bool {
+    pub(crate) fn blocked(&self) -> bool {
         let world = &self.run.world;
         let Some(broker) = world.brokers.first() else { return false };
         let rules = OrderRules::of(world.shared.model.version);

@@ -8,7 +8,7 @@ use crate::suite::support::case::Case;
 
 /// Result of a case.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     Passed(Caveats),
     Failed(String),
     Unsupported(String),
@@ -30,7 +30,7 @@ struct Count {
 
 /// All verdicts so far.
 #[derive(Default)]
-pub struct Report {
+pub(crate) struct Report {
     areas: BTreeMap<String, Count>,
     /// Case ids by heading and reason.
     notes: BTreeMap<&'static str, BTreeMap<&'static str, Vec<String>>>,
@@ -39,13 +39,17 @@ pub struct Report {
 
 impl Report {
     /// A file that could not be read counts as a failure.
-    pub fn broken(&mut self, error: String) {
+    pub(crate) fn broken(&mut self, error: String) {
         self.areas.entry("(files)".to_owned()).or_default().failed += 1;
         self.complaints.push(error);
     }
 
     /// Runs the cases of a file that match the filter.
-    pub fn add_file(&mut self, cases: Result<Vec<Case>, String>, wanted: &impl Fn(&Case) -> bool) {
+    pub(crate) fn add_file(
+        &mut self,
+        cases: Result<Vec<Case>, String>,
+        wanted: &impl Fn(&Case) -> bool,
+    ) {
         match cases {
             Err(error) => self.broken(error),
             Ok(cases) => cases
@@ -56,7 +60,7 @@ impl Report {
     }
 
     /// Counts a verdict.
-    pub fn add(&mut self, case: &Case, verdict: Verdict) {
+    pub(crate) fn add(&mut self, case: &Case, verdict: Verdict) {
         let count = self.areas.entry(case.area.clone()).or_default();
         let mut note = |heading, reason, text: String| {
             self.notes.entry(heading).or_default().entry(reason).or_default().push(text);
@@ -95,12 +99,12 @@ impl Report {
     }
 
     /// Whether nothing failed and something was run.
-    pub fn is_good(&self) -> bool {
+    pub(crate) fn is_good(&self) -> bool {
         self.total(|count| count.failed + count.unsupported) == 0 && !self.areas.is_empty()
     }
 
     /// One line for each area: how many of its cases passed, and with which caveats.
-    pub fn passed(&self) -> String {
+    pub(crate) fn passed(&self) -> String {
         let line = |(area, count): (&String, &Count)| {
             let Count { simulated, rule_only, unverified, .. } = count;
             format!(
@@ -112,7 +116,7 @@ impl Report {
 
     /// One-line counts for each area and the failures, without a test summary line.
     #[allow(dead_code, reason = "used only by the wasm runner")]
-    pub fn brief(&self) -> String {
+    pub(crate) fn brief(&self) -> String {
         let line = |(area, count): (&String, &Count)| {
             let Count { simulated, rule_only, failed, unsupported, pending, .. } = count;
             format!(
@@ -126,7 +130,7 @@ impl Report {
 
     /// The whole report.
     #[allow(dead_code, reason = "used only by the native runner")]
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         let mut text = String::new();
         // Writing to a `String` cannot fail.
         let _ = self.write(&mut text);

@@ -14,7 +14,7 @@ use crate::suite::support::case::Trouble;
 use crate::suite::support::stage::{TOPIC, ZERO_MS};
 
 /// A run.
-pub struct Run {
+pub(crate) struct Run {
     /// The current world.
     pub world: World,
     journal: Vec<(Ms, Command)>,
@@ -26,7 +26,7 @@ pub struct Run {
 
 /// One message in one listener call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Handled {
+pub(crate) struct Handled {
     pub client: ClientId,
     pub offset: i64,
     pub msg: MsgId,
@@ -38,7 +38,7 @@ pub struct Handled {
 
 impl Run {
     /// Creates a run before its first event.
-    pub fn new(model: Model, journal: Vec<(Ms, Command)>) -> Self {
+    pub(crate) fn new(model: Model, journal: Vec<(Ms, Command)>) -> Self {
         let mut world = World::new(1, model);
         for (index, (at_ms, _)) in (0..).zip(&journal) {
             world.schedule_command(*at_ms, index);
@@ -48,7 +48,7 @@ impl Run {
 
     /// Runs everything up to an instant of the case, that instant included. A refused command means
     /// that the case cannot be played.
-    pub fn until(&mut self, at_ms: Ms) -> Result<(), Trouble> {
+    pub(crate) fn until(&mut self, at_ms: Ms) -> Result<(), Trouble> {
         while self.world.next_event_at().is_some_and(|next_ms| next_ms <= ZERO_MS + at_ms) {
             self.step()?;
         }
@@ -56,7 +56,7 @@ impl Run {
     }
 
     /// Runs until a fact of this kind happens, at most up to an instant. None when it does not.
-    pub fn until_fact(
+    pub(crate) fn until_fact(
         &mut self,
         at_ms: Ms,
         wanted: impl Fn(&Fact) -> bool,
@@ -72,7 +72,7 @@ impl Run {
     }
 
     /// Runs until such an event is the next one, at most up to an instant. None when it is not.
-    pub fn until_before(
+    pub(crate) fn until_before(
         &mut self,
         at_ms: Ms,
         wanted: impl Fn(&Event) -> bool,
@@ -90,7 +90,7 @@ impl Run {
     }
 
     /// Runs one event.
-    pub fn step(&mut self) -> Result<(), Trouble> {
+    pub(crate) fn step(&mut self) -> Result<(), Trouble> {
         let next =
             self.world.shared.agenda.peek().map(|(at_ms, event)| (at_ms - ZERO_MS, event.clone()));
         self.events.extend(next);
@@ -112,7 +112,7 @@ impl Run {
     }
 
     /// Delivers a consumer's request to the broker now.
-    pub fn arrive(&mut self, packet: Packet) -> Result<(), Trouble> {
+    pub(crate) fn arrive(&mut self, packet: Packet) -> Result<(), Trouble> {
         let (from, to) = (Party::Client(ClientId(0)), Party::Broker(BrokerId(0)));
         let at_ms = self.world.now_ms();
         self.world.shared.agenda.schedule(at_ms, Event::Arrival { from, to, packet });
@@ -120,7 +120,7 @@ impl Run {
     }
 
     /// Assigns the broker's lock on a queue to a nonexistent client.
-    pub fn steal_lock(&mut self, queue: MessageQueue) {
+    pub(crate) fn steal_lock(&mut self, queue: MessageQueue) {
         let now_ms = self.world.now_ms();
         let live_ms = self.world.shared.model.rebalance_lock_max_live_time_ms;
         if let Some(broker) = self.world.brokers.first_mut() {
@@ -131,33 +131,33 @@ impl Run {
     }
 
     /// Frees all locks at the broker.
-    pub fn free_locks(&mut self) {
+    pub(crate) fn free_locks(&mut self) {
         if let Some(broker) = self.world.brokers.first_mut() {
             Rc::make_mut(broker).locks.clear();
         }
     }
 
     /// The broker's consumer offset of a queue.
-    pub fn offset(&self, queue: MessageQueue) -> Option<i64> {
+    pub(crate) fn offset(&self, queue: MessageQueue) -> Option<i64> {
         self.world.brokers.first()?.offsets.get(&(GroupId(0), queue)).copied()
     }
 
     /// Overwrites the broker's consumer offset of a queue.
-    pub fn set_offset(&mut self, queue: MessageQueue, offset: i64) {
+    pub(crate) fn set_offset(&mut self, queue: MessageQueue, offset: i64) {
         if let Some(broker) = self.world.brokers.first_mut() {
             Rc::make_mut(broker).offsets.insert((GroupId(0), queue), offset);
         }
     }
 
     /// Removes the oldest messages of a queue, as retention does.
-    pub fn set_min_offset(&mut self, queue: MessageQueue, min_offset: i64) {
+    pub(crate) fn set_min_offset(&mut self, queue: MessageQueue, min_offset: i64) {
         if let Some(broker) = self.world.brokers.first_mut() {
             Rc::make_mut(broker).store.set_min_offset(queue, min_offset);
         }
     }
 
     /// A queue of the topic.
-    pub fn queue(&self, id: u16) -> MessageQueue {
+    pub(crate) fn queue(&self, id: u16) -> MessageQueue {
         let topic = self
             .world
             .shared
@@ -168,23 +168,23 @@ impl Run {
     }
 
     /// Id of the first process with this name, or an unused id if there is none.
-    pub fn id(&self, name: &str) -> ClientId {
+    pub(crate) fn id(&self, name: &str) -> ClientId {
         let place = self.world.shared.names.clients.iter().position(|known| known == name);
         ClientId(place.map_or(u16::MAX, |place| place as u16))
     }
 
     /// A process.
-    pub fn client(&self, id: ClientId) -> Option<&Client> {
+    pub(crate) fn client(&self, id: ClientId) -> Option<&Client> {
         self.world.clients.get(id.index()).and_then(|process| process.classic())
     }
 
     /// Times of the matching facts.
-    pub fn all(&self, wanted: impl Fn(&Fact) -> bool) -> Vec<Ms> {
+    pub(crate) fn all(&self, wanted: impl Fn(&Fact) -> bool) -> Vec<Ms> {
         self.facts.iter().filter(|(_, fact)| wanted(fact)).map(|(at_ms, _)| *at_ms).collect()
     }
 
     /// First such instant at or after `from_ms`.
-    pub fn first(&self, from_ms: Ms, wanted: impl Fn(&Fact) -> bool) -> Option<Ms> {
+    pub(crate) fn first(&self, from_ms: Ms, wanted: impl Fn(&Fact) -> bool) -> Option<Ms> {
         self.facts
             .iter()
             .find(|(at_ms, fact)| *at_ms >= from_ms && wanted(fact))
@@ -192,17 +192,17 @@ impl Run {
     }
 
     /// Whether there is such a fact.
-    pub fn any(&self, wanted: impl Fn(&Fact) -> bool) -> bool {
+    pub(crate) fn any(&self, wanted: impl Fn(&Fact) -> bool) -> bool {
         self.facts.iter().any(|(_, fact)| wanted(fact))
     }
 
     /// Instants at which rebalance rounds of a consumer began.
-    pub fn rounds(&self, of: ClientId) -> Vec<Ms> {
+    pub(crate) fn rounds(&self, of: ClientId) -> Vec<Ms> {
         self.all(|fact| matches!(fact, Fact::RebalanceStarted { client, .. } if *client == of))
     }
 
     /// Pulls of a queue by a consumer: instant of arrival at the broker, and offset.
-    pub fn pulls(&self, by: ClientId, of: MessageQueue) -> Vec<(Ms, i64)> {
+    pub(crate) fn pulls(&self, by: ClientId, of: MessageQueue) -> Vec<(Ms, i64)> {
         let pull = |(at_ms, event): &(Ms, Event)| match event {
             Event::Arrival { from, packet: Packet::Pull { queue, offset, .. }, .. }
                 if *from == Party::Client(by) && *queue == of =>
@@ -215,12 +215,12 @@ impl Run {
     }
 
     /// First pull at or after an instant.
-    pub fn first_pull(&self, from_ms: Ms, by: ClientId, of: MessageQueue) -> Option<Ms> {
+    pub(crate) fn first_pull(&self, from_ms: Ms, by: ClientId, of: MessageQueue) -> Option<Ms> {
         self.pulls(by, of).into_iter().map(|(at_ms, _)| at_ms).find(|at_ms| *at_ms >= from_ms)
     }
 
     /// Instants at which a timer of a consumer fired.
-    pub fn timers(&self, of: ClientId, wanted: impl Fn(&ClientTimer) -> bool) -> Vec<Ms> {
+    pub(crate) fn timers(&self, of: ClientId, wanted: impl Fn(&ClientTimer) -> bool) -> Vec<Ms> {
         let fired = |(at_ms, event): &(Ms, Event)| match event {
             Event::Client(id, timer) if *id == of && wanted(timer) => Some(*at_ms),
             _ => None,
@@ -229,7 +229,7 @@ impl Run {
     }
 
     /// Instants at which packets of a consumer arrived at the broker.
-    pub fn packets(&self, by: ClientId, wanted: impl Fn(&Packet) -> bool) -> Vec<Ms> {
+    pub(crate) fn packets(&self, by: ClientId, wanted: impl Fn(&Packet) -> bool) -> Vec<Ms> {
         let arrived = |(at_ms, event): &(Ms, Event)| match event {
             Event::Arrival { from, packet, .. } if *from == Party::Client(by) && wanted(packet) => {
                 Some(*at_ms)
@@ -240,7 +240,7 @@ impl Run {
     }
 
     /// Every message in every listener call on a queue, in order of beginning.
-    pub fn handled(&self, of: MessageQueue) -> Vec<Handled> {
+    pub(crate) fn handled(&self, of: MessageQueue) -> Vec<Handled> {
         let mut calls: Vec<Handled> = Vec::new();
         for (at_ms, fact) in &self.facts {
             match *fact {
@@ -272,7 +272,7 @@ impl Run {
     }
 
     /// Whether two consumers worked on a queue at the same time.
-    pub fn overlap(&self, of: MessageQueue) -> bool {
+    pub(crate) fn overlap(&self, of: MessageQueue) -> bool {
         let calls = self.handled(of);
         calls.iter().enumerate().any(|(place, a)| {
             let until_ms = a.to_ms.unwrap_or(Ms::MAX);

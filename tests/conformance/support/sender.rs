@@ -10,12 +10,12 @@ use crate::suite::support::case::Trouble;
 use crate::suite::support::pop_stage::{Plan, PopRun, TOPIC};
 
 /// The producer.
-pub const PRODUCER: &str = "p";
+pub(crate) const PRODUCER: &str = "p";
 /// The proxy that every 5.x run has.
-pub const PROXY: &str = "proxy";
+pub(crate) const PROXY: &str = "proxy";
 
 /// A run under construction.
-pub struct Sender {
+pub(crate) struct Sender {
     /// The commands so far.
     pub plan: Plan,
     /// The topic that messages are sent to.
@@ -24,12 +24,12 @@ pub struct Sender {
 }
 
 /// A finished run.
-pub struct Sent(pub PopRun);
+pub(crate) struct Sent(pub PopRun);
 
 impl Sender {
     /// A producer with this selector. [`Selector::MessageGroup`] makes it a gRPC producer, which
     /// leaves the type check to the proxy.
-    pub fn new(kind: TopicType, queues: u16, selector: Selector) -> Self {
+    pub(crate) fn new(kind: TopicType, queues: u16, selector: Selector) -> Self {
         let mut plan = Plan::newest(queues).kind(kind);
         let (name, topic) = (PRODUCER.to_owned(), Some(TOPIC.to_owned()));
         plan.at(
@@ -44,17 +44,22 @@ impl Sender {
     }
 
     /// A gRPC producer.
-    pub fn grpc(kind: TopicType, queues: u16) -> Self {
+    pub(crate) fn grpc(kind: TopicType, queues: u16) -> Self {
         Self::new(kind, queues, Selector::MessageGroup)
     }
 
     /// The model, for overriding a constant.
-    pub fn model(&mut self) -> &mut Model {
+    pub(crate) fn model(&mut self) -> &mut Model {
         &mut self.plan.model
     }
 
     /// Adds a request with `count` messages of a message group, each adjusted by `change`.
-    pub fn request(&mut self, group: Option<&str>, count: u32, change: impl Fn(&mut MessageSpec)) {
+    pub(crate) fn request(
+        &mut self,
+        group: Option<&str>,
+        count: u32,
+        change: impl Fn(&mut MessageSpec),
+    ) {
         self.requests += 1;
         let series = format!("s{}x", self.requests);
         let mut messages: Vec<_> = (0..count).map(|n| MessageSpec::new(&series, n)).collect();
@@ -69,12 +74,12 @@ impl Sender {
     }
 
     /// Adds a request with one plain message.
-    pub fn send(&mut self, group: Option<&str>) {
+    pub(crate) fn send(&mut self, group: Option<&str>) {
         self.request(group, 1, |_| {});
     }
 
     /// Runs until every send has ended.
-    pub fn run(self) -> Result<Sent, Trouble> {
+    pub(crate) fn run(self) -> Result<Sent, Trouble> {
         let mut run = self.plan.run();
         run.until(10_000)?;
         Ok(Sent(run))
@@ -87,7 +92,7 @@ impl Sent {
     }
 
     /// Queue id of each stored message.
-    pub fn queues(&self) -> Vec<u16> {
+    pub(crate) fn queues(&self) -> Vec<u16> {
         self.each(|fact| match fact {
             Fact::MessageStored { queue, .. } => Some(queue.id),
             _ => None,
@@ -95,7 +100,7 @@ impl Sent {
     }
 
     /// Queue id that the gRPC client chose for each attempt.
-    pub fn candidates(&self) -> Vec<u16> {
+    pub(crate) fn candidates(&self) -> Vec<u16> {
         self.each(|fact| match fact {
             Fact::Pop(PopFact::EndpointChosen { queue, .. }) => Some(queue.id),
             _ => None,
@@ -103,7 +108,7 @@ impl Sent {
     }
 
     /// The failure of the only send; `None` if its message was stored.
-    pub fn failure(&self) -> Result<Option<SendFailure>, Trouble> {
+    pub(crate) fn failure(&self) -> Result<Option<SendFailure>, Trouble> {
         let failures = self.each(|fact| match fact {
             Fact::SendFailed { reason, .. } => Some(*reason),
             _ => None,

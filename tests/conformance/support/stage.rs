@@ -14,27 +14,27 @@ use lockstep_sim::rules::message_type::TopicType;
 use crate::suite::support::run::Run;
 
 /// Simulation time of the case's 0: a multiple of every broker and client period.
-pub const ZERO_MS: Ms = 600_000;
+pub(crate) const ZERO_MS: Ms = 600_000;
 /// The topic.
-pub const TOPIC: &str = "T";
+pub(crate) const TOPIC: &str = "T";
 /// The consumer group.
-pub const GROUP: &str = "G";
+pub(crate) const GROUP: &str = "G";
 /// The queue's first owner.
-pub const OWNER: &str = "owner";
+pub(crate) const OWNER: &str = "owner";
 /// A consumer that takes the only queue from [`OWNER`] when it joins: its name sorts first.
-pub const JOINER: &str = "joiner";
+pub(crate) const JOINER: &str = "joiner";
 /// A consumer that gets the only queue when [`OWNER`] leaves: its name sorts last.
-pub const WAITER: &str = "waiter";
+pub(crate) const WAITER: &str = "waiter";
 
 /// A run under construction.
-pub struct Stage {
+pub(crate) struct Stage {
     model: Model,
     journal: Vec<(Ms, Command)>,
 }
 
 /// A listener rule: consumer, message, attempts, result and duration.
 #[derive(Clone, Copy)]
-pub struct Script<'a> {
+pub(crate) struct Script<'a> {
     /// For this consumer only.
     pub client: Option<&'a str>,
     /// For this message only.
@@ -55,12 +55,12 @@ impl Default for Script<'_> {
 
 impl Stage {
     /// A topic with `queues` queues and a consumer group with an orderly listener that needs no time.
-    pub fn new(version: Version, queues: u16) -> Self {
+    pub(crate) fn new(version: Version, queues: u16) -> Self {
         Self::with(version, queues, queues, ListenerKind::Orderly)
     }
 
     /// As [`Stage::new`], with different queue counts and any listener.
-    pub fn with(
+    pub(crate) fn with(
         version: Version,
         read_queues: u16,
         write_queues: u16,
@@ -82,7 +82,7 @@ impl Stage {
     }
 
     /// As [`Stage::new`], with a subscription to one tag.
-    pub fn tagged(version: Version, queues: u16, tag: &str) -> Self {
+    pub(crate) fn tagged(version: Version, queues: u16, tag: &str) -> Self {
         let mut stage = Self::new(version, queues);
         for (_, command) in &mut stage.journal {
             if let Command::CreateGroup { subscriptions, .. } = command {
@@ -95,32 +95,32 @@ impl Stage {
     }
 
     /// The model, for overriding a constant.
-    pub fn model(&mut self) -> &mut Model {
+    pub(crate) fn model(&mut self) -> &mut Model {
         &mut self.model
     }
 
     /// A command at an instant of the case.
-    pub fn at(&mut self, at_ms: Ms, command: Command) {
+    pub(crate) fn at(&mut self, at_ms: Ms, command: Command) {
         self.journal.push((ZERO_MS + at_ms, command));
     }
 
     /// A setting of the group, from the beginning.
-    pub fn set(&mut self, setting: GroupSetting) {
+    pub(crate) fn set(&mut self, setting: GroupSetting) {
         self.journal.push((0, Command::SetGroup { group: GROUP.to_owned(), setting }));
     }
 
     /// A rule of the listener script, from the beginning. Later rules win.
-    pub fn script(&mut self, script: Script<'_>) {
+    pub(crate) fn script(&mut self, script: Script<'_>) {
         self.journal.push((0, handle(script)));
     }
 
     /// A rule of the listener script from an instant on.
-    pub fn script_at(&mut self, at_ms: Ms, script: Script<'_>) {
+    pub(crate) fn script_at(&mut self, at_ms: Ms, script: Script<'_>) {
         self.at(at_ms, handle(script));
     }
 
     /// Messages that are stored in a queue at an instant, with these numbers.
-    pub fn store(&mut self, at_ms: Ms, queue: u16, numbers: impl IntoIterator<Item = u32>) {
+    pub(crate) fn store(&mut self, at_ms: Ms, queue: u16, numbers: impl IntoIterator<Item = u32>) {
         self.store_specs(
             at_ms,
             queue,
@@ -129,7 +129,7 @@ impl Stage {
     }
 
     /// Messages that are sent to a queue at an instant.
-    pub fn store_specs(&mut self, at_ms: Ms, queue: u16, messages: Vec<MessageSpec>) {
+    pub(crate) fn store_specs(&mut self, at_ms: Ms, queue: u16, messages: Vec<MessageSpec>) {
         let producer = format!("to-{queue}");
         let known = self.journal.iter().any(
             |(_, command)| matches!(command, Command::CreateProducer { name, .. } if *name == producer),
@@ -148,7 +148,7 @@ impl Stage {
     }
 
     /// A consumer starts.
-    pub fn start(&mut self, at_ms: Ms, name: &str) {
+    pub(crate) fn start(&mut self, at_ms: Ms, name: &str) {
         let start = Command::StartConsumer {
             name: name.to_owned(),
             group: GROUP.to_owned(),
@@ -158,12 +158,12 @@ impl Stage {
     }
 
     /// A consumer ends.
-    pub fn stop(&mut self, at_ms: Ms, name: &str, how: StopKind) {
+    pub(crate) fn stop(&mut self, at_ms: Ms, name: &str, how: StopKind) {
         self.at(at_ms, Command::StopConsumer { name: name.to_owned(), how });
     }
 
     /// Delays by `late_ms` the packets that the broker sends to a consumer at this time.
-    pub fn delay_broker(&mut self, at_ms: Ms, to: &str, late_ms: Ms) {
+    pub(crate) fn delay_broker(&mut self, at_ms: Ms, to: &str, late_ms: Ms) {
         let latency = |ms| Command::SetLatency {
             from: Some("broker".to_owned()),
             to: Some(to.to_owned()),
@@ -174,7 +174,7 @@ impl Stage {
     }
 
     /// The broker crashes and is up again.
-    pub fn restart_broker(&mut self, down_ms: Ms, up_ms: Ms) {
+    pub(crate) fn restart_broker(&mut self, down_ms: Ms, up_ms: Ms) {
         self.at(
             down_ms,
             Command::StopBroker {
@@ -186,12 +186,12 @@ impl Stage {
     }
 
     /// Starts the run.
-    pub fn run(self) -> Run {
+    pub(crate) fn run(self) -> Run {
         Run::new(self.model, self.journal)
     }
 
     /// Copies the commands so far, to repeat the run with additional ones.
-    pub fn again(&self) -> Self {
+    pub(crate) fn again(&self) -> Self {
         Self { model: self.model.clone(), journal: self.journal.clone() }
     }
 }

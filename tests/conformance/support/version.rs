@@ -6,13 +6,13 @@ use crate::suite::support::case::{Case, Trouble};
 
 /// A given release: `4.9.8`, or `>=5.2.0` for that one and everything after it (the newest known
 /// release stands for it).
-pub fn version_of(case: &Case, key: &str) -> Result<Version, Trouble> {
+pub(crate) fn version_of(case: &Case, key: &str) -> Result<Version, Trouble> {
     let text = case.text(key)?;
     parse(text).ok_or_else(|| Trouble::Unsupported(format!("release `{text}`")))
 }
 
 /// The release that a case is about, under any of the usual keys; the newest when it names none.
-pub fn release_of(case: &Case) -> Result<Version, Trouble> {
+pub(crate) fn release_of(case: &Case) -> Result<Version, Trouble> {
     for key in ["client", "version", "broker"] {
         if case.has(key) {
             return version_of(case, key);
@@ -22,7 +22,7 @@ pub fn release_of(case: &Case) -> Result<Version, Trouble> {
 }
 
 /// Reads a release.
-pub fn parse(text: &str) -> Option<Version> {
+pub(crate) fn parse(text: &str) -> Option<Version> {
     let text = text.trim();
     if let Some(from) = text.strip_prefix(">=") {
         let from = parse(from)?;

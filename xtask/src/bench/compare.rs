@@ -14,7 +14,7 @@ const ROUNDS: u32 = 6;
 const BUILD_ARGS: [&str; 6] = ["build", "--release", "-p", "lockstep-core", "--example", "bench"];
 
 /// Benchmarks the working tree and a commit alternately and prints the ratio.
-pub fn compare(commit: &str) -> Result {
+pub(crate) fn compare(commit: &str) -> Result {
     let hash = resolve(commit)?;
     let dir = checkout(&hash)?;
     let (current, baseline) = (build_benchmark(paths::root())?, build_benchmark(&dir)?);

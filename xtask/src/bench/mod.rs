@@ -5,8 +5,8 @@ mod directions;
 mod project;
 mod scaling;
 
-pub use compare::compare;
-pub use scaling::scaling;
+pub(crate) use compare::compare;
+pub(crate) use scaling::scaling;
 
 use crate::build::Profile;
 use crate::process::Process;
@@ -14,7 +14,7 @@ use crate::toolchain::WasmToolchain;
 use crate::{browser, build, paths, setup, static_server, Error, Result};
 
 /// Runs the benchmarks sequentially, so that they do not compete for the CPU.
-pub fn bench() -> Result {
+pub(crate) fn bench() -> Result {
     let wasm = setup::for_browser_tests(Profile::Release)?;
     println!("\n== core, native");
     let native = Process::new("cargo")?
@@ -36,7 +36,7 @@ pub fn bench() -> Result {
 }
 
 /// Compares the frames of the build that `cargo xtask serve` serves with those of the release build.
-pub fn serve_build() -> Result {
+pub(crate) fn serve_build() -> Result {
     let wasm = setup::for_browser_tests(Profile::Release)?;
     build::page(wasm, Profile::Release)?;
     compare_with_dist(wasm)
@@ -56,7 +56,7 @@ fn compare_with_dist(wasm: WasmToolchain) -> Result {
 }
 
 /// Records the README animation from the page in `dist/`.
-pub fn animation() -> Result {
+pub(crate) fn animation() -> Result {
     setup::for_browser_tests(Profile::Release)?;
     match run_browser_script(&static_server::start(paths::dist())?, "tests/e2e/animation.mjs")? {
         true => Ok(()),
@@ -65,7 +65,7 @@ pub fn animation() -> Result {
 }
 
 /// Saves the frames of a passage, from `dist/` or with `--dev` from a fresh development build.
-pub fn filmstrip(args: &[&str]) -> Result {
+pub(crate) fn filmstrip(args: &[&str]) -> Result {
     let profile = if args.contains(&"--dev") { Profile::Dev } else { Profile::Release };
     let wasm = setup::for_browser_tests(profile)?;
     if args.contains(&"--dev") {

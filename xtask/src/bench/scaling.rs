@@ -71,7 +71,7 @@ pub(super) struct Usage {
 }
 
 /// Measures every command on every scenario, and fails if a ratio exceeds its target.
-pub fn scaling() -> Result {
+pub(crate) fn scaling() -> Result {
     let target = paths::root().join("target");
     let build = Process::new("cargo")?.args(["build", "--release", "-p", "lockstep-cli"]);
     if !build.env("CARGO_TARGET_DIR", &target).run_streaming()?.success {

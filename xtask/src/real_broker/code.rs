@@ -16,7 +16,7 @@ const HEADER: &str = "\
 ";
 
 /// Runs the files on each release in turn.
-pub fn run(args: &[&str]) -> Result<ExitCode> {
+pub(crate) fn run(args: &[&str]) -> Result<ExitCode> {
     let releases = match args {
         [] => options::RELEASES.to_vec(),
         ["--release", name] => vec![options::release(name)?],

@@ -33,7 +33,7 @@ const SPRING_OPTIONS: [&str; 2] =
     ["--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens=java.base/java.util=ALL-UNNAMED"];
 
 /// Fails unless the required programs are installed and namespaces can be created.
-pub fn check_requirements() -> Result {
+pub(super) fn check_requirements() -> Result {
     for program in ["unshare", "ip", "java", "javac", "mvn"] {
         if paths::which(program)?.is_none() {
             return Err(Error(format!(
@@ -58,7 +58,7 @@ pub(super) fn isolated() -> Result<Process> {
 }
 
 /// The driver, compiled for one release.
-pub struct Driver {
+pub(super) struct Driver {
     class_path: OsString,
     main_class: &'static str,
     jvm_options: &'static [&'static str],
@@ -66,13 +66,13 @@ pub struct Driver {
 
 impl Driver {
     /// Builds the driver that records scenarios.
-    pub fn for_recording(release: &str, scratch: &Path) -> Result<Self> {
+    pub(super) fn for_recording(release: &str, scratch: &Path) -> Result<Self> {
         let class_path = build_with_cluster(release, Vec::new(), scratch)?;
         Ok(Self { class_path, main_class: "lockstep.Main", jvm_options: &[] })
     }
 
     /// Builds the driver that runs the Code pane's files.
-    pub fn for_code(release: &str, scratch: &Path) -> Result<Self> {
+    pub(super) fn for_code(release: &str, scratch: &Path) -> Result<Self> {
         let mut files = entries(&source().join("code"))?;
         files.extend(["advice/Job.java", "advice/Mqadmin.java"].map(|file| source().join(file)));
         let class_path = build_with_cluster(release, files, scratch)?;
@@ -80,7 +80,11 @@ impl Driver {
     }
 
     /// Builds the driver that checks advice. `maven_options` select further libraries.
-    pub fn for_advice(release: &str, maven_options: &[String], scratch: &Path) -> Result<Self> {
+    pub(super) fn for_advice(
+        release: &str,
+        maven_options: &[String],
+        scratch: &Path,
+    ) -> Result<Self> {
         let mut files = entries(&source().join("advice"))?;
         files.extend(["common/Jvm.java", "common/Tasks.java"].map(|file| source().join(file)));
         let class_path = build(release, maven_options, &files, scratch)?;
@@ -88,7 +92,7 @@ impl Driver {
     }
 
     /// Builds the driver that starts Spring fixtures with one starter or binder.
-    pub fn for_spring(library: &Library, scratch: &Path) -> Result<Self> {
+    pub(super) fn for_spring(library: &Library, scratch: &Path) -> Result<Self> {
         let Library { kind, version, boot, .. } = library;
         let project = source().join("spring");
         let mut files = [entries(&project.join("common"))?, entries(&project.join(kind))?].concat();
@@ -105,7 +109,7 @@ impl Driver {
     }
 
     /// Prepares the process of the driver. Its main class lists the arguments.
-    pub fn process(&self) -> Result<Process> {
+    pub(super) fn process(&self) -> Result<Process> {
         let java = isolated()?.env("CLASSPATH", &self.class_path).args(["java"]);
         Ok(java.args(JVM_OPTIONS).args(self.jvm_options).args([self.main_class]))
     }
@@ -135,7 +139,7 @@ fn build(
 }
 
 /// Gets the servers of a release through Maven and returns their class path.
-pub fn release_jars(release: &str, maven_options: &[String]) -> Result<String> {
+pub(super) fn release_jars(release: &str, maven_options: &[String]) -> Result<String> {
     let options = [maven_options, &[format!("-Drocketmq.version={release}")]].concat();
     maven::class_path(&format!("rocketmq-{release}"), &source(), &options)
 }

@@ -1,24 +1,24 @@
 //! `cargo xtask real-broker`: records scenarios on real RocketMQ clusters. `docs/fidelity.md` is
 //! its manual.
 
-pub mod advice;
-pub mod code;
+pub(crate) mod advice;
+pub(crate) mod code;
 mod java;
-pub mod labs;
+pub(crate) mod labs;
 mod options;
-pub mod spring;
+pub(crate) mod spring;
 
 use std::fs;
 use std::path::{self, Path, PathBuf};
 use std::process::ExitCode;
 
-pub use options::Options;
+pub(crate) use options::Options;
 
 use crate::process::Process;
 use crate::{paths, Error, Result};
 
 /// Records on each release in turn. Fails if a scenario was refused or could not be recorded.
-pub fn record(options: &Options) -> Result<ExitCode> {
+pub(crate) fn record(options: &Options) -> Result<ExitCode> {
     let files: Vec<PathBuf> =
         options.files.iter().map(|file| in_repository(file)).collect::<Result<_>>()?;
     check_names(&files)?;

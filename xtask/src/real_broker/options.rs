@@ -11,7 +11,7 @@ const DEFAULT_RUNS: u32 = 3;
 
 /// Parsed arguments.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Options {
+pub(crate) struct Options {
     /// The releases to record on.
     pub releases: Vec<&'static str>,
     /// The number of runs of each scenario.
@@ -24,7 +24,7 @@ pub struct Options {
 
 impl Options {
     /// Parses `[--release VERSION]... [--runs N] [--out DIR] [FILE...]`.
-    pub fn parse(args: &[&str]) -> Result<Self> {
+    pub(crate) fn parse(args: &[&str]) -> Result<Self> {
         let mut options =
             Self { releases: Vec::new(), runs: DEFAULT_RUNS, out: None, files: Vec::new() };
         let mut args = args.iter().copied();

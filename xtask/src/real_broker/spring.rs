@@ -11,7 +11,7 @@ use crate::{paths, Error, Result};
 const NAME_SERVER: &str = "4.9.7";
 
 /// The release of a starter or binder that stands for a range of versions.
-pub struct Library {
+pub(crate) struct Library {
     /// Names the Maven profile and the directories of the fixtures, recordings and driver code.
     pub kind: &'static str,
     /// The range of versions, which names the recording.
@@ -47,7 +47,7 @@ impl Library {
 }
 
 /// Records every fixture with each library of its kind.
-pub fn record(args: &[&str]) -> Result {
+pub(crate) fn record(args: &[&str]) -> Result {
     let out = output_directory(args)?;
     java::check_requirements()?;
     let scratch = paths::root().join("target/real-broker/spring");

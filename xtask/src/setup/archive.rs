@@ -13,13 +13,13 @@ const ARCHIVE: &str = "archive";
 const CHECKSUM: &str = "checksum";
 
 /// The URLs of a release archive and of the file with its SHA-256 checksum.
-pub struct Release {
+pub(super) struct Release {
     pub archive: String,
     pub checksum: String,
 }
 
 /// Returns the target for which both trunk and wasm-bindgen publish programs that run here.
-pub fn target() -> Option<&'static str> {
+pub(super) fn target() -> Option<&'static str> {
     match (OS, ARCH) {
         ("linux", "x86_64") => Some("x86_64-unknown-linux-musl"),
         ("linux", "aarch64") => Some("aarch64-unknown-linux-gnu"),
@@ -32,7 +32,7 @@ pub fn target() -> Option<&'static str> {
 
 /// Downloads and verifies an archive, and moves `programs` to `root/bin`. They may be at its top or
 /// in a folder.
-pub fn install(release: &Release, programs: &[&str], root: &Path, log: &str) -> Result {
+pub(super) fn install(release: &Release, programs: &[&str], root: &Path, log: &str) -> Result {
     let scratch = root.join(format!("{log}-download"));
     fs::create_dir_all(&scratch)?;
     let installed =

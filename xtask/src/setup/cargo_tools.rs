@@ -10,9 +10,9 @@ use crate::process::{self, Process};
 use crate::{paths, versions, Error, Result};
 
 /// The package that builds wasm-bindgen and its test runner where there are no prebuilt ones.
-pub const BINDGEN_PACKAGE: &str = "xtask/bindgen";
+pub(crate) const BINDGEN_PACKAGE: &str = "xtask/bindgen";
 
-pub struct Tool {
+pub(super) struct Tool {
     title: &'static str,
     /// Package name, the same for Cargo and conda-forge.
     package: &'static str,
@@ -35,7 +35,7 @@ enum Source {
     Bindgen(&'static str),
 }
 
-pub const TRUNK: Tool = Tool {
+pub(super) const TRUNK: Tool = Tool {
     title: "trunk",
     package: "trunk",
     version: versions::TRUNK,
@@ -51,7 +51,7 @@ pub const TRUNK: Tool = Tool {
     compile_estimate: "about 11 minutes on two cores",
 };
 
-pub const WASM_BINDGEN: Tool = Tool {
+pub(super) const WASM_BINDGEN: Tool = Tool {
     title: "wasm-bindgen",
     package: "wasm-bindgen-cli",
     version: versions::WASM_BINDGEN,
@@ -67,7 +67,7 @@ pub const WASM_BINDGEN: Tool = Tool {
 };
 
 /// Includes [`WASM_BINDGEN`], so that what the two share is compiled once.
-pub const TEST_RUNNER: Tool = Tool {
+pub(super) const TEST_RUNNER: Tool = Tool {
     title: "wasm-bindgen and its test runner",
     programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
     source: Source::Bindgen("test-runner"),
@@ -76,13 +76,13 @@ pub const TEST_RUNNER: Tool = Tool {
 };
 
 /// Whether typing `trunk` in the user's shell runs the pinned version.
-pub fn trunk_is_on_user_path() -> Result<bool> {
+pub(super) fn trunk_is_on_user_path() -> Result<bool> {
     which::which("trunk").map_or(Ok(false), |trunk| has_version(trunk, TRUNK.version))
 }
 
 impl Tool {
     /// Ensures that the pinned version is installed.
-    pub fn ensure(&self) -> Result {
+    pub(super) fn ensure(&self) -> Result {
         let title = format!("{} {}", self.title, self.version);
         if self.is_installed()? {
             report_ready(&title);

@@ -8,7 +8,7 @@ use crate::process::Process;
 use crate::{paths, Result};
 
 /// The installed clients, fastest first.
-pub fn clients() -> Result<Vec<&'static str>> {
+pub(super) fn clients() -> Result<Vec<&'static str>> {
     let mut found = Vec::new();
     for client in ["micromamba", "mamba", "conda"] {
         found.extend(paths::which(client)?.map(|_| client));
@@ -17,13 +17,13 @@ pub fn clients() -> Result<Vec<&'static str>> {
 }
 
 /// Directory of the environment that holds a package.
-pub fn prefix(package: &str) -> Result<PathBuf> {
+pub(super) fn prefix(package: &str) -> Result<PathBuf> {
     Ok(paths::cache()?.join(format!("conda-{package}")))
 }
 
 /// Installs a package into a new environment at its [`prefix`]. `constraint` is a version
 /// constraint such as `==1.2`.
-pub fn install(client: &str, package: &str, constraint: &str) -> Result {
+pub(super) fn install(client: &str, package: &str, constraint: &str) -> Result {
     let prefix = prefix(package)?;
     if prefix.exists() {
         fs::remove_dir_all(&prefix)?;
@@ -36,7 +36,7 @@ pub fn install(client: &str, package: &str, constraint: &str) -> Result {
 }
 
 /// Finds an executable in the environment of a package.
-pub fn program(package: &str, name: &str) -> Result<Option<PathBuf>> {
+pub(super) fn program(package: &str, name: &str) -> Result<Option<PathBuf>> {
     let (prefix, name) = (prefix(package)?, format!("{name}{}", std::env::consts::EXE_SUFFIX));
     let candidates = ["bin", "Library/bin"].map(|dir| prefix.join(dir).join(&name));
     Ok(candidates.into_iter().find(|file| file.is_file()))

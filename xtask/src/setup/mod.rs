@@ -4,11 +4,11 @@ mod archive;
 mod cargo_tools;
 mod conda;
 mod npm_tools;
-pub mod permission;
+pub(crate) mod permission;
 pub(crate) mod splitter;
 mod system;
 mod trunk_cache;
-pub mod wasm_opt;
+pub(crate) mod wasm_opt;
 mod wasm_std;
 
 use std::time::{Duration, Instant};
@@ -25,7 +25,7 @@ pub(crate) use system::node as check_node;
 const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Runs `cargo xtask setup`.
-pub fn command(args: &[&str]) -> Result {
+pub(crate) fn command(args: &[&str]) -> Result {
     if args.iter().any(|arg| !["--page", permission::FLAG].contains(arg)) {
         return Err(Error(format!("usage: cargo xtask setup [--page] [{}]", permission::FLAG)));
     }
@@ -49,7 +49,7 @@ pub fn command(args: &[&str]) -> Result {
 }
 
 /// Installs all tools apart from Java, and returns the compiler to use.
-pub fn all(permission: Permission) -> Result<WasmToolchain> {
+pub(crate) fn all(permission: Permission) -> Result<WasmToolchain> {
     system::chromium(permission)?;
     system::chromedriver(permission)?;
     system::firefox(permission)?;
@@ -61,29 +61,29 @@ pub fn all(permission: Permission) -> Result<WasmToolchain> {
 }
 
 /// Installs a JDK and Maven.
-pub fn for_java() -> Result {
+pub(crate) fn for_java() -> Result {
     system::java(Permission::detect()?)
 }
 
 /// Installs the npm tools only.
-pub fn for_javascript() -> Result {
+pub(crate) fn for_javascript() -> Result {
     system::node()?;
     npm_tools::ensure()
 }
 
 /// Installs the tools that build the page and returns the compiler to use.
-pub fn for_page(profile: Profile) -> Result<WasmToolchain> {
+pub(crate) fn for_page(profile: Profile) -> Result<WasmToolchain> {
     page_tools(Permission::detect()?, profile)
 }
 
 /// Installs Chromium and the tools that build the page, and returns the compiler to use.
-pub fn for_browser_tests(profile: Profile) -> Result<WasmToolchain> {
+pub(crate) fn for_browser_tests(profile: Profile) -> Result<WasmToolchain> {
     for_playwright()?;
     for_page(profile)
 }
 
 /// Installs Chromium and the npm tools.
-pub fn for_playwright() -> Result {
+pub(crate) fn for_playwright() -> Result {
     for_javascript()?;
     system::chromium(Permission::detect()?)
 }
@@ -95,7 +95,7 @@ fn page_tools(permission: Permission, profile: Profile) -> Result<WasmToolchain>
 }
 
 /// Installs what Cargo needs to compile the page. A release build fails here without Node.js.
-pub fn compiler(permission: Permission, profile: Profile) -> Result<WasmToolchain> {
+pub(crate) fn compiler(permission: Permission, profile: Profile) -> Result<WasmToolchain> {
     if profile == Profile::Release {
         system::node()?;
     }
@@ -103,7 +103,7 @@ pub fn compiler(permission: Permission, profile: Profile) -> Result<WasmToolchai
 }
 
 /// Installs the tools that turn the compiled module into the page.
-pub fn bundling_tools(profile: Profile) -> Result {
+pub(crate) fn bundling_tools(profile: Profile) -> Result {
     cargo_tools::TRUNK.ensure()?;
     cargo_tools::WASM_BINDGEN.ensure()?;
     if profile == Profile::Release {
@@ -115,7 +115,7 @@ pub fn bundling_tools(profile: Profile) -> Result {
 }
 
 /// Prints shell commands that give plain trunk and cargo the environment that xtask uses.
-pub fn print_env() -> Result {
+pub(crate) fn print_env() -> Result {
     let wasm = WasmToolchain::detect()?
         .ok_or_else(|| Error::from("the tools are not installed: run `cargo xtask setup` first"))?;
     if let Some(name) = wasm.toolchain() {

@@ -16,7 +16,7 @@ const COMPLETE: &str = "complete";
 const LINK_SCRIPT: &str = "fs.symlinkSync(process.argv[1], process.argv[2], 'junction')";
 
 /// Ensures that the tools are installed and linked into this clone.
-pub fn ensure() -> Result {
+pub(super) fn ensure() -> Result {
     let dir = paths::npm_tools()?;
     let tools = "wasm-opt, Happy DOM, Playwright, Puppeteer, Selenium, axe, ESLint and TypeScript";
     if dir.join(COMPLETE).exists() {

@@ -7,11 +7,11 @@ use crate::process::Process;
 use crate::Result;
 
 /// The flag of `cargo xtask setup` that grants permission.
-pub const FLAG: &str = "--install-system-packages";
+pub(crate) const FLAG: &str = "--install-system-packages";
 
 /// Whether set-up may install software outside the user's own directories.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Permission {
+pub(crate) enum Permission {
     /// Install without asking.
     Granted,
     /// Ask on the terminal first.
@@ -22,7 +22,7 @@ pub enum Permission {
 
 impl Permission {
     /// The permission without [`FLAG`]: granted to root and in CI, which must run unattended.
-    pub fn detect() -> Result<Self> {
+    pub(crate) fn detect() -> Result<Self> {
         let terminal = io::stdin().is_terminal() && io::stdout().is_terminal();
         Ok(Self::for_environment(is_root()?, &env::var("CI").unwrap_or_default(), terminal))
     }
@@ -38,7 +38,7 @@ impl Permission {
     }
 
     /// Whether an installation may proceed, asking `question` if necessary.
-    pub fn confirm(self, question: &str) -> Result<bool> {
+    pub(crate) fn confirm(self, question: &str) -> Result<bool> {
         if self != Self::Ask {
             return Ok(self == Self::Granted);
         }
@@ -51,7 +51,7 @@ impl Permission {
 }
 
 /// Whether xtask runs as the Unix superuser.
-pub fn is_root() -> Result<bool> {
+pub(crate) fn is_root() -> Result<bool> {
     Ok(cfg!(unix) && Process::new("id")?.args(["-u"]).capture().text == "0")
 }
 

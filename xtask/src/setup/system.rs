@@ -22,7 +22,7 @@ const WEBKIT_PACKAGES: [&str; 2] = ["webkit2gtk-driver", "xvfb"];
 const JAVA_PACKAGES: [&str; 2] = ["default-jdk-headless", "maven"];
 
 /// Checks that npm and a recent Node.js are installed. Set-up never installs them.
-pub fn node() -> Result {
+pub(crate) fn node() -> Result {
     let (major, minor) = versions::NODE_MIN;
     let missing = |problem: &str| {
         Error(format!(
@@ -44,7 +44,7 @@ pub fn node() -> Result {
 }
 
 /// Ensures that Chromium or Chrome is installed.
-pub fn chromium(permission: Permission) -> Result {
+pub(super) fn chromium(permission: Permission) -> Result {
     if let Some(chromium) = browser::chromium()? {
         report_ready(&chromium.display().to_string());
     } else {
@@ -60,7 +60,7 @@ pub fn chromium(permission: Permission) -> Result {
 }
 
 /// Ensures that ChromeDriver is installed.
-pub fn chromedriver(permission: Permission) -> Result {
+pub(super) fn chromedriver(permission: Permission) -> Result {
     if let Some(driver) = browser::chromedriver()? {
         report_ready(&driver.display().to_string());
         return Ok(());
@@ -74,7 +74,7 @@ pub fn chromedriver(permission: Permission) -> Result {
 }
 
 /// Ensures that Firefox is installed.
-pub fn firefox(permission: Permission) -> Result {
+pub(super) fn firefox(permission: Permission) -> Result {
     if let Some(firefox) = browser::firefox()? {
         report_ready(&firefox.display().to_string());
         return Ok(());
@@ -87,7 +87,7 @@ pub fn firefox(permission: Permission) -> Result {
 }
 
 /// Ensures that a JDK and Maven are installed.
-pub fn java(permission: Permission) -> Result {
+pub(super) fn java(permission: Permission) -> Result {
     if paths::which("javac")?.is_some() && paths::which("mvn")?.is_some() {
         report_ready("a JDK and Maven");
         return Ok(());
@@ -101,7 +101,7 @@ pub fn java(permission: Permission) -> Result {
 }
 
 /// Installs WebKitGTK if apt offers it and the user agrees. Otherwise its smoke test is skipped.
-pub fn webkit(permission: Permission) -> Result {
+pub(super) fn webkit(permission: Permission) -> Result {
     if let Some(driver) = browser::webkit_driver()? {
         report_ready(&driver.display().to_string());
     } else if let Some(reason) = apt_obstacle(&WEBKIT_PACKAGES, permission)? {
@@ -176,7 +176,7 @@ fn is_installed(package: &str) -> Result<bool> {
 }
 
 /// Installs Debian packages, logging under `name`. The caller must have obtained permission.
-pub fn install(name: &str, packages: &[&str]) -> Result {
+pub(super) fn install(name: &str, packages: &[&str]) -> Result {
     let mut install = vec!["apt-get", "install", "-y", "--no-install-recommends", "--no-remove"];
     install.extend(packages);
     for (step, command) in [("update", &["apt-get", "update"][..]), ("install", &install)] {
@@ -195,13 +195,13 @@ pub fn install(name: &str, packages: &[&str]) -> Result {
 }
 
 /// Whether this system uses apt.
-pub fn has_apt() -> Result<bool> {
+pub(super) fn has_apt() -> Result<bool> {
     Ok(paths::which("apt-get")?.is_some() && paths::which("apt-cache")?.is_some())
 }
 
 /// Whether apt can install all the packages. This may update the package lists, so the caller
 /// must have obtained permission.
-pub fn has_packages(packages: &[&str]) -> Result<bool> {
+pub(super) fn has_packages(packages: &[&str]) -> Result<bool> {
     let all_listed = || -> Result<bool> {
         let output =
             Process::new("apt-cache")?.args(["policy"]).args(packages).env("LC_ALL", "C").capture();
@@ -222,7 +222,7 @@ pub fn has_packages(packages: &[&str]) -> Result<bool> {
 
 /// Prepares a command to run as root, directly or through sudo, which may ask for a password on
 /// a terminal. Returns `None` without root access. The caller must have obtained permission.
-pub fn as_root(command: &[&str]) -> Result<Option<Process>> {
+pub(super) fn as_root(command: &[&str]) -> Result<Option<Process>> {
     let [program, args @ ..] = command else {
         return Ok(None);
     };

@@ -7,7 +7,7 @@ use std::path::Path;
 use crate::{paths, versions, Result};
 
 /// Copies the installed program. Only on Linux; on other systems trunk downloads what it lacks.
-pub fn add_wasm_bindgen() -> Result {
+pub(super) fn add_wasm_bindgen() -> Result {
     // Trunk finds a program on the user's PATH by itself.
     let program = paths::private_cargo_root()?.join("bin/wasm-bindgen");
     if !cfg!(target_os = "linux") || !program.exists() {

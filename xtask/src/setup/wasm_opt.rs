@@ -44,7 +44,7 @@ pub(crate) fn command() -> Result<Vec<PathBuf>> {
 
 /// Installs a native wasm-opt if there is none and a conda client is available. A failure is only
 /// reported, because the one from npm also works.
-pub fn ensure() -> Result {
+pub(crate) fn ensure() -> Result {
     if let Some(found) = NativeWasmOpt::find()? {
         report_ready(&format!("native {PROGRAM} {}", found.version));
         return Ok(());

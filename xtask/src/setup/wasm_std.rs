@@ -22,7 +22,7 @@ const COMPILER_PACKAGES: [&str; 6] =
     ["rustc-web", "cargo-web", "rust-web-src", "rust-web-llvm", "lld-22", "rust-web-clippy"];
 
 /// Ensures that a compiler can build for wasm32 and returns it.
-pub fn ensure(permission: Permission) -> Result<WasmToolchain> {
+pub(super) fn ensure(permission: Permission) -> Result<WasmToolchain> {
     match WasmToolchain::detect()? {
         Some(WasmToolchain::Native) => report_ready("standard library for wasm32"),
         Some(WasmToolchain::Debian) => {

@@ -4,7 +4,7 @@ use std::ops::AddAssign;
 
 /// Numbers of tests by result, and which tests failed.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct Counts {
+pub(super) struct Counts {
     /// Tests that ran and succeeded.
     pub passed: u32,
     /// Tests that failed, were interrupted or could not run.
@@ -26,7 +26,7 @@ impl AddAssign for Counts {
 
 /// Output format of a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Runner {
+pub(super) enum Runner {
     /// A check that passes or fails as a whole.
     ExitStatus,
     /// `cargo test`, and wasm-bindgen's runner, which uses the same format.
@@ -38,7 +38,7 @@ pub enum Runner {
 impl Runner {
     /// Counts the results in `text`. A runner that fails without reporting a failed test,
     /// for example on a compile error, counts as one failure.
-    pub fn count(self, success: bool, text: &str) -> Counts {
+    pub(super) fn count(self, success: bool, text: &str) -> Counts {
         let mut counts = Counts::default();
         match self {
             Self::ExitStatus => counts.passed = u32::from(success),

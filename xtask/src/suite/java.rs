@@ -16,7 +16,7 @@ const JAVA_OF_LABS: &str = "17";
 const JAVA_OF_GENERATED: &str = "11";
 
 /// Compiles each lab with its own dependencies, and each generated file with the one that it names.
-pub fn compile() -> Result<Counts> {
+pub(super) fn compile() -> Result<Counts> {
     setup::for_java()?;
 
     let mut counts = Counts::default();

@@ -14,26 +14,26 @@ use crate::toolchain::WasmToolchain;
 use crate::{setup, Error, Result};
 use counts::Counts;
 use report::Report;
-pub use scope::Scope;
+pub(crate) use scope::Scope;
 
 const NO_TOOLS: &str = "not run: set-up failed";
 
 /// Runs the native tests, and one browser journey for each feature on the served page.
-pub fn test() -> Result<ExitCode> {
+pub(crate) fn test() -> Result<ExitCode> {
     let mut report = Report::default();
     main_tests(&mut report, Scope::Sample);
     report.finish()
 }
 
 /// Runs the checks that CI adds to [`test()`].
-pub fn rest() -> Result<ExitCode> {
+pub(crate) fn rest() -> Result<ExitCode> {
     let mut report = Report::default();
     remaining_checks(&mut report, Scope::Sample)?;
     report.finish()
 }
 
 /// Runs all checks and tests without sampling.
-pub fn full() -> Result<ExitCode> {
+pub(crate) fn full() -> Result<ExitCode> {
     let mut report = Report::default();
     main_tests(&mut report, Scope::Full);
     remaining_checks(&mut report, Scope::Full)?;
@@ -41,7 +41,7 @@ pub fn full() -> Result<ExitCode> {
 }
 
 /// Runs the native checks and tests, without set-up.
-pub fn quick() -> Result<ExitCode> {
+pub(crate) fn quick() -> Result<ExitCode> {
     let mut report = Report::default();
     report.step("formatting", steps::formatting);
     report.step("lints, native", steps::lints_native);
@@ -50,7 +50,7 @@ pub fn quick() -> Result<ExitCode> {
 }
 
 /// Runs the checks for compatibility with the released versions.
-pub fn compat() -> Result<ExitCode> {
+pub(crate) fn compat() -> Result<ExitCode> {
     let wasm = setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
     report.step("tests, native", steps::compat_native);
@@ -60,7 +60,7 @@ pub fn compat() -> Result<ExitCode> {
 }
 
 /// Runs the tests of the npm package.
-pub fn package() -> Result<ExitCode> {
+pub(crate) fn package() -> Result<ExitCode> {
     let wasm = setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
     report.step("npm package", || steps::package_tests(wasm));
@@ -68,7 +68,7 @@ pub fn package() -> Result<ExitCode> {
 }
 
 /// Runs the JavaScript lints and type checks.
-pub fn lint_js() -> Result<ExitCode> {
+pub(crate) fn lint_js() -> Result<ExitCode> {
     setup::for_javascript()?;
     let mut report = Report::default();
     report.step("lints, JavaScript", steps::lints_javascript);
@@ -77,7 +77,7 @@ pub fn lint_js() -> Result<ExitCode> {
 
 /// Runs the browser tests against `dist/`, or with `--dev` against a fresh development build.
 /// `--full` turns sampling off. All other arguments go to Playwright.
-pub fn e2e(args: &[&str]) -> Result<ExitCode> {
+pub(crate) fn e2e(args: &[&str]) -> Result<ExitCode> {
     let (own, args): (Vec<&str>, Vec<&str>) =
         args.iter().partition(|arg| matches!(**arg, "--dev" | "--full"));
     let scope = if own.contains(&"--full") { Scope::Full } else { Scope::Sample };
@@ -92,7 +92,7 @@ pub fn e2e(args: &[&str]) -> Result<ExitCode> {
 }
 
 /// Saves the documentation's screenshots from `dist/`: the named ones, or all.
-pub fn pictures(names: &[&str]) -> Result<ExitCode> {
+pub(crate) fn pictures(names: &[&str]) -> Result<ExitCode> {
     setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
     report.step("pictures", || steps::save_pictures(names));

@@ -10,13 +10,13 @@ use crate::Result;
 
 /// Results of the steps run so far.
 #[derive(Default)]
-pub struct Report {
+pub(super) struct Report {
     steps: Vec<(String, Counts, Duration)>,
 }
 
 impl Report {
     /// Runs a step and returns whether it passed. An error counts as one failure.
-    pub fn step(&mut self, title: &str, run: impl FnOnce() -> Result<Counts>) -> bool {
+    pub(super) fn step(&mut self, title: &str, run: impl FnOnce() -> Result<Counts>) -> bool {
         println!("\n== {title}");
         let started = Instant::now();
         let counts = run().unwrap_or_else(|error| {
@@ -32,7 +32,7 @@ impl Report {
     }
 
     /// Prints the summary, whose last line is `N passed, N failed`, and returns the exit code.
-    pub fn finish(self) -> Result<ExitCode> {
+    pub(super) fn finish(self) -> Result<ExitCode> {
         println!("\n== summary");
         let mut total = Counts::default();
         for (title, counts, elapsed) in &self.steps {

@@ -4,7 +4,7 @@ use crate::process::Process;
 
 /// How many of their inputs the slow tests check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Scope {
+pub(crate) enum Scope {
     /// A fixed sample, unless the user has set `LOCKSTEP_WHOLE`.
     Sample,
     /// All of them.
@@ -22,7 +22,7 @@ impl Scope {
 
     /// Passes the scope to a test runner.
     #[must_use]
-    pub fn configure(self, process: Process) -> Process {
+    pub(crate) fn configure(self, process: Process) -> Process {
         match self {
             Self::Sample => process,
             Self::Full => process.env("LOCKSTEP_WHOLE", "1"),

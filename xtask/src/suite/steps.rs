@@ -15,7 +15,7 @@ const UNOPTIMISED_UNIT_TESTS: [&str; 4] =
     ["lockstep-sim", "lockstep-scenario", "lockstep-analysis", "lockstep-view"];
 
 /// Checks formatting with rustfmt.
-pub fn formatting() -> Result<Counts> {
+pub(super) fn formatting() -> Result<Counts> {
     let mut counts = cargo(&["fmt", "--all", "--check"], Runner::ExitStatus)?;
     for package in [bindgen_package(), fuzz_package()] {
         let process = Process::new("cargo")?.args(["fmt", "--check"]);
@@ -25,12 +25,12 @@ pub fn formatting() -> Result<Counts> {
 }
 
 /// Runs Clippy on all native targets.
-pub fn lints_native() -> Result<Counts> {
+pub(super) fn lints_native() -> Result<Counts> {
     cargo(&["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"], Runner::ExitStatus)
 }
 
 /// Runs Clippy on the package that builds wasm-bindgen, which is outside the workspace.
-pub fn lints_bindgen() -> Result<Counts> {
+pub(super) fn lints_bindgen() -> Result<Counts> {
     let process = Process::new("cargo")?
         // The profile of set-up, so that the two share their macros and build scripts.
         .args(["clippy", "--locked", "--all-features", "--release"])
@@ -44,7 +44,7 @@ fn bindgen_package() -> PathBuf {
 }
 
 /// Runs Clippy on the fuzz targets, and on the page's crate as `cargo fuzz` configures it.
-pub fn lints_fuzz() -> Result<Counts> {
+pub(super) fn lints_fuzz() -> Result<Counts> {
     let process = Process::new("cargo")?
         .args(["clippy", "--locked", "--no-default-features"])
         .args([Path::new("--target-dir"), &paths::target().join("fuzz")])
@@ -58,7 +58,7 @@ fn fuzz_package() -> PathBuf {
 }
 
 /// Runs Clippy on the page, the JavaScript API and the tests, compiled for wasm32.
-pub fn lints_wasm(wasm: WasmToolchain) -> Result<Counts> {
+pub(super) fn lints_wasm(wasm: WasmToolchain) -> Result<Counts> {
     let process = Process::new("cargo")?.args([
         "clippy",
         "--package",
@@ -80,7 +80,7 @@ pub fn lints_wasm(wasm: WasmToolchain) -> Result<Counts> {
 }
 
 /// Runs ESLint and the TypeScript checker; their configurations list the exempt files.
-pub fn lints_javascript() -> Result<Counts> {
+pub(super) fn lints_javascript() -> Result<Counts> {
     let eslint = npm_tool("eslint/bin/eslint.js")?.args([
         "--config",
         "tests/e2e/eslint.config.mjs",
@@ -96,12 +96,12 @@ pub fn lints_javascript() -> Result<Counts> {
 
 /// Runs the native tests and doctests. Plain `cargo test` is available everywhere and also
 /// runs test binaries with a custom harness.
-pub fn native_tests(scope: Scope) -> Result<Counts> {
+pub(super) fn native_tests(scope: Scope) -> Result<Counts> {
     cargo_test_workspace(scope, &[])
 }
 
 /// Runs the native tests that are marked `#[ignore = "slow"]`, in the binaries of [`native_tests`].
-pub fn slow_native_tests(scope: Scope) -> Result<Counts> {
+pub(super) fn slow_native_tests(scope: Scope) -> Result<Counts> {
     cargo_test_workspace(scope, &["--tests", "--", "--ignored"])
 }
 
@@ -117,7 +117,7 @@ fn cargo_test_workspace(scope: Scope, selection: &[&str]) -> Result<Counts> {
 }
 
 /// Checks that the documentation builds without warnings.
-pub fn documentation() -> Result<Counts> {
+pub(super) fn documentation() -> Result<Counts> {
     let process = Process::new("cargo")?
         .args(["doc", "--workspace", "--lib", "--no-deps"])
         .env("RUSTDOCFLAGS", "-D warnings");
@@ -125,7 +125,7 @@ pub fn documentation() -> Result<Counts> {
 }
 
 /// Runs the wasm tests in Chromium.
-pub fn wasm_tests(wasm: WasmToolchain) -> Result<Counts> {
+pub(super) fn wasm_tests(wasm: WasmToolchain) -> Result<Counts> {
     let process = Process::new("cargo")?
         .args(["test", "--package", "lockstep-tests", "--test", "wasm_suite", "--target", TARGET])
         // The profile of the npm package's tests, so that the two share their crates.
@@ -140,13 +140,13 @@ pub fn wasm_tests(wasm: WasmToolchain) -> Result<Counts> {
 }
 
 /// Builds a development tarball of the JavaScript API and tests it.
-pub fn package_tests(wasm: WasmToolchain) -> Result<Counts> {
+pub(super) fn package_tests(wasm: WasmToolchain) -> Result<Counts> {
     let output = crate::package::test(wasm)?;
     Ok(Runner::Playwright.count(output.success, &output.text))
 }
 
 /// Runs the native tests of released scenario files, lessons and commands.
-pub fn compat_native() -> Result<Counts> {
+pub(super) fn compat_native() -> Result<Counts> {
     let selections: [&[&str]; 3] = [
         &["lockstep-tests", "--test", "engine", "compat::"],
         &["lockstep", "--lib", "released"],
@@ -161,14 +161,14 @@ pub fn compat_native() -> Result<Counts> {
 }
 
 /// Makes a development build of the page.
-pub fn development_build(wasm: WasmToolchain) -> Result<Counts> {
+pub(super) fn development_build(wasm: WasmToolchain) -> Result<Counts> {
     let output = build::page_command(wasm, Profile::Dev)?.run_streaming()?;
     reject_trunk_warnings(&output.text)?;
     Ok(Runner::ExitStatus.count(output.success, &output.text))
 }
 
 /// Waits for the release build of the page, and prints its size.
-pub fn release_build(trunk: Background) -> Result<Counts> {
+pub(super) fn release_build(trunk: Background) -> Result<Counts> {
     let output = trunk.wait(None)?;
     build::print_sizes()?;
     reject_trunk_warnings(&output)?;
@@ -177,7 +177,7 @@ pub fn release_build(trunk: Background) -> Result<Counts> {
 
 /// Starts `trunk serve`, and runs the browser tests tagged `@journey` on its page.
 /// `LOCKSTEP_JOURNEYS` limits them to some specs.
-pub fn journeys(wasm: WasmToolchain) -> Result<Counts> {
+pub(super) fn journeys(wasm: WasmToolchain) -> Result<Counts> {
     let (server, url) = serve::start_for_tests(wasm)?;
     reject_trunk_warnings(&server.output()?)?;
 
@@ -195,13 +195,13 @@ fn reject_trunk_warnings(output: &str) -> Result {
 }
 
 /// Runs the Playwright specs against the existing build of a profile.
-pub fn browser_tests(profile: Profile, scope: Scope, args: &[&str]) -> Result<Counts> {
+pub(super) fn browser_tests(profile: Profile, scope: Scope, args: &[&str]) -> Result<Counts> {
     let url = static_server::start(profile.output_dir())?;
     run(scope.configure(playwright(profile, &url, args)?), Runner::Playwright)
 }
 
 /// Runs the spec of the documentation's scenes and makes it save their screenshots.
-pub fn save_pictures(names: &[&str]) -> Result<Counts> {
+pub(super) fn save_pictures(names: &[&str]) -> Result<Counts> {
     let url = static_server::start(paths::dist())?;
     let process = playwright(Profile::Release, &url, &["guide-pictures.spec.mjs"])?;
     let names = if names.is_empty() { "all".to_owned() } else { names.join(",") };

@@ -55,7 +55,7 @@ fn a_usage_error_has_a_message_a_synopsis_and_a_pointer_to_the_help() {
 }
 
 /// Invalid command lines and a part of their English message.
-pub const USAGE_ERRORS: &[(&str, &str)] = &[
+pub(crate) const USAGE_ERRORS: &[(&str, &str)] = &[
     ("chek a.scn", "unknown command `chek`; did you mean `check`?"),
     ("nonsense", "unknown command `nonsense`"),
     ("help chek", "unknown command `chek`; did you mean `check`?"),

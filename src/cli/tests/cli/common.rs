@@ -7,7 +7,7 @@ use std::process::{Command, Output, Stdio};
 use serde_json::Value;
 
 /// A scenario that meets its expectation.
-pub const GOOD: &str = "\
+pub(crate) const GOOD: &str = "\
 title    One message
 topic    orders FIFO 1 queue
 group    billing reads orders orderly
@@ -20,7 +20,7 @@ expect   A1 handled at 3s
 ";
 
 /// A scenario in which A2 blocks its queue.
-pub const POISON: &str = "\
+pub(crate) const POISON: &str = "\
 title    One message fails
 topic    orders FIFO 1 queue
 series   A message-group order-1
@@ -35,26 +35,26 @@ run      until 20s
 ";
 
 /// [`GOOD`] with a false expectation in line 9.
-pub fn failing() -> String {
+pub(crate) fn failing() -> String {
     GOOD.replace("handled at 3s", "dead-lettered before 4s")
 }
 
 /// [`GOOD`] with a statement in line 9 that the simulation rejects.
-pub fn rejected() -> String {
+pub(crate) fn rejected() -> String {
     GOOD.replace("expect ", "at 5s    c1 starts\nexpect ")
 }
 
 /// [`GOOD`] with a misaligned line 2.
-pub fn unformatted() -> String {
+pub(crate) fn unformatted() -> String {
     GOOD.replace("topic    ", "topic ")
 }
 
 /// The working directory of one test.
-pub struct Folder(pub PathBuf);
+pub(crate) struct Folder(pub PathBuf);
 
 impl Folder {
     /// Creates an empty directory named after the running test and writes `files` into it.
-    pub fn new(files: &[(&str, &str)]) -> Self {
+    pub(crate) fn new(files: &[(&str, &str)]) -> Self {
         let test = std::thread::current().name().unwrap().replace("::", "-");
         let folder = Self(Path::new(env!("CARGO_TARGET_TMPDIR")).join("cli").join(test));
         let _ = std::fs::remove_dir_all(&folder.0);
@@ -65,29 +65,29 @@ impl Folder {
         folder
     }
 
-    pub fn write(&self, file: &str, contents: impl AsRef<[u8]>) {
+    pub(crate) fn write(&self, file: &str, contents: impl AsRef<[u8]>) {
         let path = self.0.join(file);
         std::fs::create_dir_all(path.parent().unwrap()).unwrap();
         std::fs::write(path, contents).unwrap();
     }
 
-    pub fn read(&self, file: &str) -> String {
+    pub(crate) fn read(&self, file: &str) -> String {
         std::fs::read_to_string(self.0.join(file)).unwrap()
     }
 
     /// Prepares a call. `arguments` are separated by spaces.
-    pub fn command(&self, arguments: &str) -> Command {
+    pub(crate) fn command(&self, arguments: &str) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_lockstep"));
         command.args(arguments.split(' ').filter(|word| !word.is_empty())).current_dir(&self.0);
         command
     }
 
-    pub fn run(&self, arguments: &str) -> Call {
+    pub(crate) fn run(&self, arguments: &str) -> Call {
         self.command(arguments).output().unwrap().into()
     }
 
     /// Runs a call with `input` on standard input.
-    pub fn pipe(&self, input: &str, arguments: &str) -> Call {
+    pub(crate) fn pipe(&self, input: &str, arguments: &str) -> Call {
         let mut command = self.command(arguments);
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn().unwrap();
@@ -98,7 +98,7 @@ impl Folder {
 
 /// The result of a call.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Call {
+pub(crate) struct Call {
     pub code: i32,
     pub out: String,
     pub err: String,
@@ -118,29 +118,29 @@ impl From<Output> for Call {
 impl Call {
     /// Asserts the exit code.
     #[track_caller]
-    pub fn exits(self, code: i32) -> Self {
+    pub(crate) fn exits(self, code: i32) -> Self {
         assert_eq!(self.code, code, "{self:#?}");
         self
     }
 
     /// Parses standard output as one JSON document.
-    pub fn json(&self) -> Value {
+    pub(crate) fn json(&self) -> Value {
         serde_json::from_str(&self.out).unwrap()
     }
 
     /// Returns the JSON result of the first file.
-    pub fn result(&self) -> Value {
+    pub(crate) fn result(&self) -> Value {
         self.json()["files"][0]["result"].take()
     }
 }
 
 /// Returns one field of each object in an array.
-pub fn column(array: &Value, field: &str) -> Value {
+pub(crate) fn column(array: &Value, field: &str) -> Value {
     array.as_array().unwrap().iter().map(|object| object[field].clone()).collect()
 }
 
 /// Asserts that `text` contains `part`.
 #[track_caller]
-pub fn assert_contains(text: &str, part: &str) {
+pub(crate) fn assert_contains(text: &str, part: &str) {
     assert!(text.contains(part), "{part:?} is not in:\n{text}");
 }

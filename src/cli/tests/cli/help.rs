@@ -3,7 +3,7 @@
 use crate::common::{assert_contains, Folder};
 
 /// The names of all commands, taken from a generated completion script.
-pub fn commands(folder: &Folder) -> Vec<String> {
+pub(crate) fn commands(folder: &Folder) -> Vec<String> {
     let script = folder.run("completions bash").exits(0).out;
     let cases = script.lines().filter_map(|line| line.trim().strip_prefix("lockstep,"));
     let names: Vec<String> = cases.map(|case| case.trim_end_matches(')').to_owned()).collect();

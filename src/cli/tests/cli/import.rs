@@ -2,7 +2,7 @@
 
 use crate::common::{assert_contains, column, Folder};
 
-pub const COMMANDS: &str = "mqadmin updateTopic -t parcels -r 6 -w 6\n";
+pub(crate) const COMMANDS: &str = "mqadmin updateTopic -t parcels -r 6 -w 6\n";
 const GROUP: &str = "rocketmq.consumer.group=tracking\nrocketmq.consumer.topic=parcels\n";
 
 fn folder() -> Folder {

@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::common::{assert_contains, column, Folder};
 
 /// Each consumer can process 10 of the 15 messages a second.
-pub const LOAD: &str = "\
+pub(crate) const LOAD: &str = "\
 topic    orders FIFO 8 queues
 group    billing reads orders orderly, handles in 100ms, threads 1
 producer p1 selects by round-robin

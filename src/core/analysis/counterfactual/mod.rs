@@ -29,7 +29,7 @@ pub(crate) use source::AFTERMATH_MS;
 
 pub use crate::counterfactual::branch::{
     attempt, gets_by_hand, verified_fixes, verified_fixes_at, with as with_change, Attempt,
-    HORIZON_MS, MAX_BRANCH_EVENTS,
+    MAX_BRANCH_EVENTS,
 };
 use crate::status::{
     causes, message, rollback, Bound, Core, Doing, Headline, LockState, Longer, Reason, Run,

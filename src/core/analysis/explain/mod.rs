@@ -21,7 +21,7 @@ pub use crate::status::{
     Amount, Bound, CausalFact, Collateral, Constant, Counted, DiscardReason, Doing, Explanation,
     FailoverObstacle, GroupState, Headline, LevelState, LockState, Longer, QueueState, Reason,
     Refinement, Refusing, ResolveError, Rule, Run, SecondaryReason, SkippedBy, Undone, Value,
-    ValueName, WorkState, MAX_BEHIND,
+    ValueName, WorkState,
 };
 
 /// Explains a subject. Returns `None` if it does not exist in the run.

@@ -29,7 +29,7 @@ pub enum Violation {
 
 impl Violation {
     /// Returns the broken guarantee.
-    pub fn goal(&self) -> Goal {
+    pub(crate) fn goal(&self) -> Goal {
         match self {
             Self::Order { .. } => Goal::Order,
             Self::TwoOwners { .. } => Goal::OneOwner,
@@ -103,7 +103,7 @@ fn group_name(world: &World, group: GroupId) -> String {
 }
 
 impl<'a> Detector<'a> {
-    pub fn new(watched: Watched<'a>, journal: &'a [(Ms, Command)]) -> Self {
+    pub(crate) fn new(watched: Watched<'a>, journal: &'a [(Ms, Command)]) -> Self {
         let has = |goal| watched.goals.contains(&goal);
         Self {
             watched,
@@ -119,7 +119,7 @@ impl<'a> Detector<'a> {
     }
 
     /// Returns the violation that this fact constitutes. Loss is decided by [`Self::loss`].
-    pub fn observe(&mut self, world: &World, record: &FactRecord) -> Option<Hit> {
+    pub(crate) fn observe(&mut self, world: &World, record: &FactRecord) -> Option<Hit> {
         let violation = self.invariant(world, record).or_else(|| self.duplicate(world, record))?;
         Some(Hit { at_ms: record.at_ms, violation })
     }
@@ -205,7 +205,7 @@ impl<'a> Detector<'a> {
 
     /// Returns the first loss of a finished run. It cannot be decided earlier, because the producer
     /// may send a destroyed message again.
-    pub fn loss(&self, world: &World) -> Option<Hit> {
+    pub(crate) fn loss(&self, world: &World) -> Option<Hit> {
         let outcomes =
             self.outcomes.as_ref().filter(|_| self.watched.goals.contains(&Goal::NoLoss))?;
         let destroyed = |group: GroupId, msg: MsgId| {

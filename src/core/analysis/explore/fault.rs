@@ -16,16 +16,16 @@ pub(super) struct Fault {
 
 impl Fault {
     /// Creates a fault without recovery, no earlier than `earliest_ms`.
-    pub fn new(at_ms: Ms, earliest_ms: Ms, command: Command) -> Self {
+    pub(crate) fn new(at_ms: Ms, earliest_ms: Ms, command: Command) -> Self {
         Self { at_ms: at_ms.max(earliest_ms), command, recovery: None, earliest_ms }
     }
 
-    pub fn recovering(self, after_ms: Ms, command: Command) -> Self {
+    pub(crate) fn recovering(self, after_ms: Ms, command: Command) -> Self {
         Self { recovery: Some((self.at_ms + after_ms, command)), ..self }
     }
 
     /// Returns the time of the recovery, or of the end of a slow listener call.
-    pub fn end_ms(&self) -> Ms {
+    pub(crate) fn end_ms(&self) -> Ms {
         match (&self.recovery, &self.command) {
             (Some((at_ms, _)), _) => *at_ms,
             (_, Command::Handle(HandlerRule { handle_ms: Some(ms), .. })) => self.at_ms + ms,

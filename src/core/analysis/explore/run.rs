@@ -47,7 +47,7 @@ pub(super) struct Runner {
 }
 
 impl Runner {
-    pub fn new(program: &Program) -> Self {
+    pub(crate) fn new(program: &Program) -> Self {
         Self {
             seed: program.seed,
             model: program.model.clone(),
@@ -60,17 +60,17 @@ impl Runner {
         }
     }
 
-    pub fn events(&self) -> u64 {
+    pub(crate) fn events(&self) -> u64 {
         self.events.get()
     }
 
-    pub fn is_cut_short(&self) -> bool {
+    pub(crate) fn is_cut_short(&self) -> bool {
         self.cut_short.get()
     }
 
     /// Returns the end of a run with these faults. It leaves time for the broker to notice a silent
     /// consumer, for its locks and invisible times to expire, and for two rebalances.
-    pub fn horizon_ms(&self, faults: &[Fault]) -> Ms {
+    pub(crate) fn horizon_ms(&self, faults: &[Fault]) -> Ms {
         let model = &self.model;
         let bounded = |ms: Ms| ms.clamp(0, LONGEST_TIMEOUT_MS);
         let expiry_ms = (bounded(model.channel_expired_timeout_ms)
@@ -83,7 +83,11 @@ impl Runner {
 
     /// Runs the scenario without added faults, and derives the event limit of later runs from it.
     /// Returns its first violation and its final state.
-    pub fn baseline(&mut self, goals: &[Goal], recorder: &mut Recorder) -> (Option<Hit>, World) {
+    pub(crate) fn baseline(
+        &mut self,
+        goals: &[Goal],
+        recorder: &mut Recorder,
+    ) -> (Option<Hit>, World) {
         let mut detector = Detector::new(Watched { goals, exempt: &self.exempt }, &self.journal);
         let mut first = None;
         let world = self.simulate(&self.journal, self.horizon_ms(&[]), |world, record| {
@@ -106,7 +110,7 @@ impl Runner {
     }
 
     /// Runs the scenario with `faults` until `until_ms`, keeping its facts.
-    pub fn record(&self, faults: &[Fault], until_ms: Ms) -> Session {
+    pub(crate) fn record(&self, faults: &[Fault], until_ms: Ms) -> Session {
         let session = Session::new(self.seed, self.model.clone(), self.journal_with(faults));
         let mut session = session.with_event_limit(self.event_limit);
         session.run_until(until_ms);
@@ -115,7 +119,7 @@ impl Runner {
     }
 
     /// Runs the scenario with `faults` until its first violation, or else until `horizon_ms`.
-    pub fn run(&self, faults: &[Fault], goals: &[Goal], horizon_ms: Ms) -> Verdict {
+    pub(crate) fn run(&self, faults: &[Fault], goals: &[Goal], horizon_ms: Ms) -> Verdict {
         let (added, journal) = (commands(faults), self.journal_with(faults));
         let mut detector = Detector::new(Watched { goals, exempt: &self.exempt }, &journal);
         let mut verdict = None;

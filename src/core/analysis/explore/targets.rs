@@ -55,7 +55,7 @@ pub(super) struct Recorder {
 }
 
 impl Recorder {
-    pub fn new(until_ms: Ms) -> Self {
+    pub(crate) fn new(until_ms: Ms) -> Self {
         Self {
             until_ms,
             rng: Rng::with_seed(0),
@@ -66,7 +66,7 @@ impl Recorder {
         }
     }
 
-    pub fn observe(&mut self, record: &FactRecord) {
+    pub(crate) fn observe(&mut self, record: &FactRecord) {
         let at_ms = record.at_ms;
         let moment = |party, queue, msg| Moment { at_ms, until_ms: at_ms, party, queue, msg };
         match record.fact {
@@ -106,7 +106,7 @@ impl Recorder {
         }
     }
 
-    pub fn finish(self, world: World, program: &Program) -> Targets {
+    pub(crate) fn finish(self, world: World, program: &Program) -> Targets {
         let names = &world.shared.names;
         let is_free = |name: &String| names.party(name).is_none() && names.group(name).is_none();
         let free_names = (1..).map(|number| format!("c{number}")).filter(is_free).take(2).collect();
@@ -199,16 +199,16 @@ pub(super) struct Targets {
 }
 
 impl Targets {
-    pub fn has_activity(&self) -> bool {
+    pub(crate) fn has_activity(&self) -> bool {
         !(self.deliveries.is_empty() && self.sends.is_empty() && self.rebalances.is_empty())
     }
 
-    pub fn name(&self, party: Party) -> String {
+    pub(crate) fn name(&self, party: Party) -> String {
         self.world.shared.names.party_name(party).to_owned()
     }
 
     /// Returns the time from which a node exists.
-    pub fn since_ms(&self, party: Party) -> Ms {
+    pub(crate) fn since_ms(&self, party: Party) -> Ms {
         match party {
             Party::Client(client) => self.consumers.get(client.index()).map_or(0, |c| c.from_ms),
             _ => self.declared.iter().find(|(of, _)| *of == party).map_or(0, |(_, ms)| *ms),
@@ -216,12 +216,12 @@ impl Targets {
     }
 
     /// Returns when the scenario last sets the queue counts of a topic; `None` for a system topic.
-    pub fn last_resize_ms(&self, topic: &str) -> Option<Ms> {
+    pub(crate) fn last_resize_ms(&self, topic: &str) -> Option<Ms> {
         self.resized.iter().rev().find(|(name, _)| name == topic).map(|(_, at_ms)| *at_ms)
     }
 
     /// Returns the proxy through which a producer or consumer reaches the brokers.
-    pub fn proxy_of(&self, party: Party) -> Option<Party> {
+    pub(crate) fn proxy_of(&self, party: Party) -> Option<Party> {
         let proxy = match party {
             Party::Client(client) => self.world.clients[client.index()].grpc()?.proxy,
             Party::Producer(producer) => self.world.producers[producer.index()].proxy?,
@@ -231,7 +231,7 @@ impl Targets {
     }
 
     /// Returns the consumer processes that are alive at a time.
-    pub fn alive_at(&self, at_ms: Ms) -> Vec<ClientId> {
+    pub(crate) fn alive_at(&self, at_ms: Ms) -> Vec<ClientId> {
         let all = (0..).map(ClientId).zip(&self.consumers);
         all.filter(|(_, c)| (c.from_ms..c.until_ms).contains(&at_ms)).map(|(id, _)| id).collect()
     }

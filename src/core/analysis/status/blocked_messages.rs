@@ -10,7 +10,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use super::{message, ownership, About, Core, Reason, Run};
 
 /// Maximum number of queue entries scanned after the blocking message.
-pub const MAX_BEHIND: i64 = 2_000;
+pub(crate) const MAX_BEHIND: i64 = 2_000;
 
 /// The messages blocked by the same cause, excluding the one being explained.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

@@ -39,7 +39,7 @@ pub(crate) mod timers;
 pub(crate) mod transactions;
 pub(crate) mod values;
 
-pub use blocked_messages::{Collateral, MAX_BEHIND};
+pub use blocked_messages::Collateral;
 pub use broadcasting::own_lag;
 pub use causes::CausalFact;
 pub use detail::{DiscardReason, Doing, Longer, Refusing, SkippedBy};

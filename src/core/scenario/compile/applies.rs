@@ -17,7 +17,7 @@ pub(super) struct Qualifiers {
 
 impl Qualifiers {
     /// Returns the qualifiers that a message event accepts.
-    pub fn to_message(event: MessageEvent) -> Self {
+    pub(crate) fn to_message(event: MessageEvent) -> Self {
         use MessageEvent as E;
         let consuming = matches!(
             event,
@@ -91,7 +91,7 @@ impl Qualifiers {
     }
 
     /// Returns the qualifiers that a queue event accepts.
-    pub fn to_queue(event: QueueEvent) -> Self {
+    pub(crate) fn to_queue(event: QueueEvent) -> Self {
         use QueueEvent as E;
         let by_broker = matches!(
             event,

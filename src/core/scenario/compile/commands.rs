@@ -53,7 +53,7 @@ impl StatementContext<'_> {
 }
 
 impl<'a> Commands<'a> {
-    pub fn new(scope: &'a Scope) -> Self {
+    pub(crate) fn new(scope: &'a Scope) -> Self {
         Self {
             scope,
             planned: Vec::new(),
@@ -65,7 +65,7 @@ impl<'a> Commands<'a> {
     }
 
     /// Returns the commands in execution order, and the latest time that they reach.
-    pub fn finish(mut self, problems: &mut Vec<Diagnostic>) -> (Vec<Planned>, Ms) {
+    pub(crate) fn finish(mut self, problems: &mut Vec<Diagnostic>) -> (Vec<Planned>, Ms) {
         let order = |e: &Entry| (e.planned.at_ms, e.rank, e.planned.line);
         self.planned.order_by_key(order);
         self.restarts.order_by_key(|restart| restart.at_ms);
@@ -121,7 +121,7 @@ impl<'a> Commands<'a> {
     }
 
     /// Adds the commands for one statement.
-    pub fn action(
+    pub(crate) fn action(
         &mut self,
         source: SourceLine<'_>,
         at_ms: Ms,

@@ -22,7 +22,7 @@ pub(super) struct Resolver<'a> {
 
 impl Resolver<'_> {
     /// Returns the condition with implicit topics and consumer groups filled in.
-    pub fn condition(&mut self, condition: &Condition) -> Condition {
+    pub(crate) fn condition(&mut self, condition: &Condition) -> Condition {
         match condition {
             Condition::Term(term) => {
                 let mut term = term.clone();

@@ -42,7 +42,7 @@ use crate::syntax::value::label_range;
 pub const MARGIN_MS: Ms = 10_000;
 
 /// Seed used when a scenario has no `seed` statement.
-pub const DEFAULT_SEED: u64 = 1;
+pub(crate) const DEFAULT_SEED: u64 = 1;
 
 /// Normalizes, parses and compiles scenario source.
 ///

@@ -22,7 +22,7 @@ pub(super) struct PlannedRestart {
 
 impl PlannedRestart {
     /// Returns the commands. `all` are the other commands, in execution order.
-    pub fn expand<'a>(&self, all: impl Iterator<Item = &'a Planned>) -> Vec<Planned> {
+    pub(crate) fn expand<'a>(&self, all: impl Iterator<Item = &'a Planned>) -> Vec<Planned> {
         let mut running: Vec<(&String, &Command)> = Vec::new();
         for Planned { command, .. } in all.take_while(|planned| planned.at_ms <= self.at_ms) {
             match command {

@@ -32,12 +32,15 @@ impl<'a> Deref for Lookup<'a> {
 }
 
 impl<'a> Lookup<'a> {
-    pub fn new(evidence: &Evidence<'a>) -> Self {
+    pub(crate) fn new(evidence: &Evidence<'a>) -> Self {
         Self { evidence: *evidence, labels: OnceCell::new(), events: OnceCell::new() }
     }
 
     /// Returns the messages with these labels. A reused label matches several messages.
-    pub fn labelled<'l>(&self, labels: impl Iterator<Item = &'l Label>) -> BTreeMap<MsgId, Label> {
+    pub(crate) fn labelled<'l>(
+        &self,
+        labels: impl Iterator<Item = &'l Label>,
+    ) -> BTreeMap<MsgId, Label> {
         let shared = &self.evidence.world.shared;
         let all = self.labels.get_or_init(|| {
             let messages = (0..).map(MsgId).zip(shared.messages.iter());
@@ -77,7 +80,7 @@ impl<'a> Lookup<'a> {
     }
 
     /// Like [`Evidence::occurrences`], for some messages only.
-    pub fn occurrences_of(
+    pub(crate) fn occurrences_of(
         &self,
         messages: &BTreeMap<MsgId, Label>,
         event: MessageEvent,
@@ -87,13 +90,13 @@ impl<'a> Lookup<'a> {
     }
 
     /// Returns the index of the first fact that records `event` for this message.
-    pub fn first(&self, label: &Spanned<Label>, event: MessageEvent) -> Option<usize> {
+    pub(crate) fn first(&self, label: &Spanned<Label>, event: MessageEvent) -> Option<usize> {
         let messages = self.labelled(std::iter::once(&label.value));
         self.occurrences_of(&messages, event, &Filter::default()).first().map(|(index, _)| *index)
     }
 
     /// Returns the indices of the last `count` or fewer events of these messages.
-    pub fn last_about(&self, messages: &BTreeMap<MsgId, Label>, count: usize) -> Vec<usize> {
+    pub(crate) fn last_about(&self, messages: &BTreeMap<MsgId, Label>, count: usize) -> Vec<usize> {
         let mut all = self.events_of(messages);
         all.split_off(all.len().saturating_sub(count))
     }

@@ -21,7 +21,7 @@ pub(super) enum Window {
 }
 
 impl Window {
-    pub fn of(when: &When, evidence: &Lookup<'_>) -> Self {
+    pub(crate) fn of(when: &When, evidence: &Lookup<'_>) -> Self {
         match when {
             When::Ever => Window::Ever,
             When::Before(Moment::Time(ms)) => Window::Before(*ms),
@@ -38,7 +38,7 @@ impl Window {
     }
 
     /// Whether the fact at this index is inside the window.
-    pub fn holds(self, evidence: &Evidence<'_>, fact: usize) -> bool {
+    pub(crate) fn holds(self, evidence: &Evidence<'_>, fact: usize) -> bool {
         let at_ms = evidence.facts[fact].at_ms;
         match self {
             Window::Ever => true,
@@ -51,7 +51,7 @@ impl Window {
     }
 
     /// Whether no future event can fall inside the window.
-    pub fn closed(self, evidence: &Evidence<'_>) -> bool {
+    pub(crate) fn closed(self, evidence: &Evidence<'_>) -> bool {
         evidence.ended
             || match self {
                 Window::Before(ms) => evidence.now_ms >= ms,
@@ -63,7 +63,12 @@ impl Window {
 
     /// Evaluates the occurrences at these ascending fact indices. Without a count, `before` and
     /// `after` consider only the first occurrence.
-    pub fn judge(self, evidence: &Evidence<'_>, indices: &[usize], times: Option<Times>) -> State {
+    pub(crate) fn judge(
+        self,
+        evidence: &Evidence<'_>,
+        indices: &[usize],
+        times: Option<Times>,
+    ) -> State {
         let inside = indices.iter().filter(|place| self.holds(evidence, **place)).count();
         let inside = u32::try_from(inside).unwrap_or(u32::MAX);
         let Some(times) = times else {

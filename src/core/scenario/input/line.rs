@@ -24,21 +24,21 @@ pub(super) struct Word {
 }
 
 impl Respelled {
-    pub fn of(line: SourceLine<'_>) -> Self {
+    pub(crate) fn of(line: SourceLine<'_>) -> Self {
         let origin = (line.base..=line.base + line.text.len()).collect();
         Self { text: line.text.to_owned(), origin }
     }
 
-    pub fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         &self.text
     }
 
     /// Returns the line for lexing; its position is not meaningful.
-    pub fn source(&self) -> SourceLine<'_> {
+    pub(crate) fn source(&self) -> SourceLine<'_> {
         SourceLine { text: &self.text, line: 0, base: 0 }
     }
 
-    pub fn replace(&mut self, range: Range<usize>, new: &str) {
+    pub(crate) fn replace(&mut self, range: Range<usize>, new: &str) {
         if self.text[range.clone()] != *new {
             let start = self.origin[range.start];
             self.origin.splice(range.clone(), std::iter::repeat_n(start, new.len()));
@@ -47,14 +47,14 @@ impl Respelled {
     }
 
     /// Applies replacements that are in source order and do not overlap.
-    pub fn replace_all(&mut self, edits: Vec<(Range<usize>, String)>) {
+    pub(crate) fn replace_all(&mut self, edits: Vec<(Range<usize>, String)>) {
         for (range, new) in edits.into_iter().rev() {
             self.replace(range, &new);
         }
     }
 
     /// Returns the tokens from byte `from` up to the comment.
-    pub fn words(&self, from: usize) -> Vec<Word> {
+    pub(crate) fn words(&self, from: usize) -> Vec<Word> {
         let mut words: Vec<Word> = Vec::new();
         let mut in_tags = false;
         for token in lex(&self.text[from..], false).tokens {
@@ -75,14 +75,14 @@ impl Respelled {
     }
 
     /// Applies `respell` to the bytes before `end`, as if the line ended there.
-    pub fn respell_before(&mut self, end: usize, respell: impl FnOnce(&mut Self)) {
+    pub(crate) fn respell_before(&mut self, end: usize, respell: impl FnOnce(&mut Self)) {
         let (text, origin) = (self.text.split_off(end), self.origin.split_off(end + 1));
         respell(self);
         self.text.push_str(&text);
         self.origin.extend(origin);
     }
 
-    pub fn append_to(mut self, text: &mut String, origin: &mut Vec<usize>) {
+    pub(crate) fn append_to(mut self, text: &mut String, origin: &mut Vec<usize>) {
         self.origin.pop();
         text.push_str(&self.text);
         origin.append(&mut self.origin);

@@ -119,7 +119,7 @@ pub(crate) struct Normalized<'a> {
 }
 
 impl<'a> Normalized<'a> {
-    pub fn of(original: &'a str) -> Self {
+    pub(crate) fn of(original: &'a str) -> Self {
         let lines = with_line_feeds(original);
         let (respelled, origin) = respell(&lines);
         // A source that is valid only as written is never broken by respelling it.
@@ -132,7 +132,7 @@ impl<'a> Normalized<'a> {
     }
 
     /// Converts a span of the canonical source to a span of the original.
-    pub fn span(&self, span: Span) -> Span {
+    pub(crate) fn span(&self, span: Span) -> Span {
         let offset = |at: usize| self.origin.get(at).copied().unwrap_or(at);
         let [start, end] =
             [span.start, span.end].map(|at| self.original.floor_char_boundary(offset(at)));
@@ -145,7 +145,7 @@ impl<'a> Normalized<'a> {
     }
 
     /// Converts the span of a fix.
-    pub fn fix(&self, fix: Option<Fix>) -> Option<Fix> {
+    pub(crate) fn fix(&self, fix: Option<Fix>) -> Option<Fix> {
         fix.map(|fix| Fix { span: self.span(fix.span), ..fix })
     }
 }

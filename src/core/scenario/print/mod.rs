@@ -51,7 +51,7 @@ pub fn say_behind(journal: &[(Ms, Command)], at_ms: Ms, command: &Command) -> St
 
 /// Prints a setting as an option of a consumer group or producer declaration. Returns `None` for
 /// other commands.
-pub fn print_setting(command: &Command) -> Option<String> {
+pub(crate) fn print_setting(command: &Command) -> Option<String> {
     match command {
         Command::SetGroup { setting: GroupSetting::Paused(_), .. } => None,
         Command::SetGroup { setting: GroupSetting::Pop(setting), .. } => Some(pop_setting(setting)),

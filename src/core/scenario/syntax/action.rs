@@ -286,7 +286,7 @@ pub enum Action {
 
 impl Action {
     /// Returns the labels of the messages that this action sends explicitly.
-    pub fn sent(&self) -> Vec<&Spanned<Label>> {
+    pub(crate) fn sent(&self) -> Vec<&Spanned<Label>> {
         match self {
             Action::Send { labels, .. } => labels.iter().collect(),
             Action::SendTogether { parts, .. } => parts.iter().flat_map(|p| &p.labels).collect(),

@@ -42,27 +42,27 @@ pub(crate) struct Captures {
 
 impl Captures {
     /// Whether this literal keyword was matched.
-    pub fn has(&self, word: &str) -> bool {
+    pub(crate) fn has(&self, word: &str) -> bool {
         self.list.iter().any(|cap| cap.literal && cap.name == word)
     }
 
     /// Returns the value captured under `name`.
-    pub fn get(&self, name: &str) -> Option<&Capture> {
+    pub(crate) fn get(&self, name: &str) -> Option<&Capture> {
         self.list.iter().find(|cap| !cap.literal && cap.name == name)
     }
 
     /// Returns a captured word or text.
-    pub fn text(&self, name: &str) -> Option<String> {
+    pub(crate) fn text(&self, name: &str) -> Option<String> {
         self.name(name).map(|name| name.value)
     }
 
     /// Returns a captured word or text with its span.
-    pub fn name(&self, name: &str) -> Option<Name> {
+    pub(crate) fn name(&self, name: &str) -> Option<Name> {
         self.get(name).and_then(Capture::name)
     }
 
     /// Returns a captured time, in ms.
-    pub fn ms(&self, name: &str) -> Option<Ms> {
+    pub(crate) fn ms(&self, name: &str) -> Option<Ms> {
         match self.get(name)?.value {
             Value::Ms(ms) => Some(ms),
             _ => None,
@@ -70,7 +70,7 @@ impl Captures {
     }
 
     /// Returns a captured number if it fits into `T`.
-    pub fn number<T: TryFrom<i64>>(&self, name: &str) -> Option<T> {
+    pub(crate) fn number<T: TryFrom<i64>>(&self, name: &str) -> Option<T> {
         match self.get(name)?.value {
             Value::Number(number) => T::try_from(number).ok(),
             _ => None,
@@ -78,7 +78,7 @@ impl Captures {
     }
 
     /// Returns a captured number with its span.
-    pub fn spanned_number(&self, name: &str) -> Option<Spanned<i64>> {
+    pub(crate) fn spanned_number(&self, name: &str) -> Option<Spanned<i64>> {
         let cap = self.get(name)?;
         match cap.value {
             Value::Number(value) => Some(Spanned { value, span: cap.span }),
@@ -87,7 +87,7 @@ impl Captures {
     }
 
     /// Returns captured labels with their spans.
-    pub fn labels(&self, name: &str) -> Option<Vec<Spanned<Label>>> {
+    pub(crate) fn labels(&self, name: &str) -> Option<Vec<Spanned<Label>>> {
         match &self.get(name)?.value {
             Value::Labels(labels) => Some(labels.clone()),
             _ => None,
@@ -95,12 +95,12 @@ impl Captures {
     }
 
     /// Returns the first captured label with its span.
-    pub fn label(&self, name: &str) -> Option<Spanned<Label>> {
+    pub(crate) fn label(&self, name: &str) -> Option<Spanned<Label>> {
         self.labels(name)?.into_iter().next()
     }
 
     /// Returns a captured queue.
-    pub fn queue(&self, name: &str) -> Option<QueueName> {
+    pub(crate) fn queue(&self, name: &str) -> Option<QueueName> {
         match &self.get(name)?.value {
             Value::Queue(queue) => Some(queue.clone()),
             _ => None,
@@ -110,7 +110,7 @@ impl Captures {
 
 impl Capture {
     /// Returns the word or text with its span.
-    pub fn name(&self) -> Option<Name> {
+    pub(crate) fn name(&self) -> Option<Name> {
         match &self.value {
             Value::Text(text) => Some(Spanned { value: text.clone(), span: self.span }),
             _ => None,

@@ -16,7 +16,7 @@ pub(super) struct Cursor<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    pub fn new(
+    pub(crate) fn new(
         place: SourceLine<'a>,
         tokens: Vec<Token<'a>>,
         end: usize,
@@ -29,18 +29,18 @@ impl<'a> Cursor<'a> {
     }
 
     /// Returns the next token without consuming it.
-    pub fn peek(&self) -> Option<&Token<'a>> {
+    pub(crate) fn peek(&self) -> Option<&Token<'a>> {
         self.rest.last()
     }
 
     /// Consumes the next token if it is quoted, and returns its content.
-    pub fn quoted(&mut self) -> Option<String> {
+    pub(crate) fn quoted(&mut self) -> Option<String> {
         let token = self.rest.pop_if(|token| matches!(token.kind, TokenKind::Quoted(_)))?;
         token.text().map(str::to_owned)
     }
 
     /// Parses one of `words`. The error also lists `other`.
-    pub fn keyword(
+    pub(crate) fn keyword(
         &mut self,
         words: &[&'static str],
         other: Option<Expected>,
@@ -54,7 +54,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Parses a value of one of the given slot kinds.
-    pub fn value<T>(
+    pub(crate) fn value<T>(
         &mut self,
         kinds: &[&str],
         read: impl Fn(&str) -> Option<T>,
@@ -69,14 +69,14 @@ impl<'a> Cursor<'a> {
     }
 
     /// Consumes the next token if `read` accepts it.
-    pub fn read<T>(&mut self, read: impl Fn(&Token<'a>) -> Option<T>) -> Option<Spanned<T>> {
+    pub(crate) fn read<T>(&mut self, read: impl Fn(&Token<'a>) -> Option<T>) -> Option<Spanned<T>> {
         let value = read(self.peek()?)?;
         let token = self.rest.pop()?;
         Some(Spanned { value, span: self.place.span(token.start, token.end) })
     }
 
     /// Returns the error for the next token, or for the end of the line.
-    pub fn unexpected(&self, expected: Vec<Expected>) -> Box<Diagnostic> {
+    pub(crate) fn unexpected(&self, expected: Vec<Expected>) -> Box<Diagnostic> {
         let token = self.peek();
         let (start, end) = token.map_or((self.end, self.end), |token| (token.start, token.end));
         let found = token.map(|token| token.raw.to_owned());

@@ -49,12 +49,12 @@ impl Keyword {
     ];
 
     /// Returns the keyword that starts a line.
-    pub fn of(line: &str) -> Option<Self> {
+    pub(crate) fn of(line: &str) -> Option<Self> {
         let head = first_word(line);
         Self::ALL.into_iter().find(|keyword| keyword.word() == head)
     }
 
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Self::Event => "event",
             Self::Label => "label",
@@ -69,7 +69,7 @@ impl Keyword {
     }
 
     /// Whether names and a colon precede the text.
-    pub fn has_subject(self) -> bool {
+    pub(crate) fn has_subject(self) -> bool {
         !matches!(self, Self::Control | Self::Solved | Self::Allow)
     }
 

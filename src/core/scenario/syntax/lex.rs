@@ -48,7 +48,7 @@ pub(crate) struct Token<'a> {
 
 impl Token<'_> {
     /// Returns the token as a name: the word itself or the unescaped content of a quoted string.
-    pub fn text(&self) -> Option<&str> {
+    pub(crate) fn text(&self) -> Option<&str> {
         match &self.kind {
             TokenKind::Word => Some(self.raw),
             TokenKind::Quoted(inner) => Some(inner),

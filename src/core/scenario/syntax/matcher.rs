@@ -42,12 +42,12 @@ pub(crate) struct Matcher<'a> {
 
 impl Matcher<'_> {
     /// Returns the index of the next token.
-    pub fn position(&self, input: &Tokens<'_>) -> usize {
+    pub(crate) fn position(&self, input: &Tokens<'_>) -> usize {
         self.count - input.eof_offset()
     }
 
     /// Returns the span of the next token, or an empty span after the last one.
-    pub fn next_span(&self, input: &Tokens<'_>) -> Span {
+    pub(crate) fn next_span(&self, input: &Tokens<'_>) -> Span {
         match input.peek_token() {
             Some(token) => self.place.span(token.start, token.end),
             None => self.place.span(self.content_end, self.content_end),
@@ -55,7 +55,12 @@ impl Matcher<'_> {
     }
 
     /// Records that `expected` was required at the current position, and fails.
-    pub fn miss<T>(&mut self, input: &Tokens<'_>, caps: &Captures, expected: Expected) -> Step<T> {
+    pub(crate) fn miss<T>(
+        &mut self,
+        input: &Tokens<'_>,
+        caps: &Captures,
+        expected: Expected,
+    ) -> Step<T> {
         let here = (self.position(input), caps.mismatches == 0);
         let best = (self.misses.position, self.misses.clean);
         if self.misses.expected.is_empty() || here > best {
@@ -68,7 +73,7 @@ impl Matcher<'_> {
 
     /// Returns the best matching form with its captures: the first one with the fewest names of the
     /// wrong kind. `ends` decides whether a form may end before a given token.
-    pub fn best<'f>(
+    pub(crate) fn best<'f>(
         &mut self,
         forms: impl Iterator<Item = &'f Compiled> + Clone,
         input: &mut Tokens<'_>,

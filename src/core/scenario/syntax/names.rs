@@ -31,12 +31,12 @@ const DECLARING: [&str; 11] = [
 
 impl Declared {
     /// Scans all lines for declarations, including lines with syntax errors.
-    pub fn collect<'a>(lines: impl Iterator<Item = SourceLine<'a>>) -> Self {
+    pub(crate) fn collect<'a>(lines: impl Iterator<Item = SourceLine<'a>>) -> Self {
         Self::scan(lines, |word| word)
     }
 
     /// Like [`Self::collect`], but recognizes the keywords of declarations in any case.
-    pub fn collect_ignoring_case<'a>(lines: impl Iterator<Item = SourceLine<'a>>) -> Self {
+    pub(crate) fn collect_ignoring_case<'a>(lines: impl Iterator<Item = SourceLine<'a>>) -> Self {
         Self::scan(lines, |word| {
             DECLARING.into_iter().find(|keyword| keyword.eq_ignore_ascii_case(word)).unwrap_or(word)
         })
@@ -87,7 +87,7 @@ impl Declared {
 
     /// Whether a word used as a name is declared as a different kind than `needed`, or is a message
     /// label.
-    pub fn differs(&self, name: &str, needed: NameKind) -> bool {
+    pub(crate) fn differs(&self, name: &str, needed: NameKind) -> bool {
         let fits = |kind: &NameKind| needed == NameKind::Series || kind.serves(needed);
         match self.names.get(name) {
             Some(kinds) => !kinds.iter().any(fits),
@@ -96,38 +96,38 @@ impl Declared {
     }
 
     /// Whether a name is declared as this kind.
-    pub fn is(&self, name: &str, kind: NameKind) -> bool {
+    pub(crate) fn is(&self, name: &str, kind: NameKind) -> bool {
         self.names.get(name).is_some_and(|kinds| kinds.iter().any(|k| k.serves(kind)))
     }
 
     /// Whether a word is a declared name of any kind, or a series.
-    pub fn is_name(&self, word: &str) -> bool {
+    pub(crate) fn is_name(&self, word: &str) -> bool {
         self.names.contains_key(word) || self.is_series(word)
     }
 
     /// Whether a series is declared or has sent messages.
-    pub fn is_series(&self, name: &str) -> bool {
+    pub(crate) fn is_series(&self, name: &str) -> bool {
         self.series.contains(name)
     }
 
     /// Whether a word that looks like a label is a declared name or a queue instead.
-    pub fn is_no_label(&self, word: &str) -> bool {
+    pub(crate) fn is_no_label(&self, word: &str) -> bool {
         let other = self.names.contains_key(word) || queue_id(word).is_some();
         other && !self.is_label(word)
     }
 
     /// Whether a word is the label of a message of a known series.
-    pub fn is_label(&self, word: &str) -> bool {
+    pub(crate) fn is_label(&self, word: &str) -> bool {
         label_range(word).is_some_and(|(first, _)| self.series.contains(&first.series))
     }
 
     /// Returns the kind of a name; the first one if it has several.
-    pub fn kind(&self, name: &str) -> Option<NameKind> {
+    pub(crate) fn kind(&self, name: &str) -> Option<NameKind> {
         self.names.get(name).and_then(|kinds| kinds.first().copied())
     }
 
     /// Returns all names of a kind, in alphabetical order.
-    pub fn of(&self, kind: NameKind) -> impl Iterator<Item = &str> {
+    pub(crate) fn of(&self, kind: NameKind) -> impl Iterator<Item = &str> {
         let fits = move |kinds: &[NameKind]| kinds.iter().any(|k| k.serves(kind));
         self.names.iter().filter(move |(_, kinds)| fits(kinds)).map(|(name, _)| name.as_str())
     }

@@ -239,7 +239,7 @@ pub(crate) fn slot(kind: &str) -> Option<&'static SlotRow> {
 
 impl SlotRow {
     /// Returns the allowed keywords; empty unless this is a keyword or code slot.
-    pub fn words(&self) -> Vec<&'static str> {
+    pub(crate) fn words(&self) -> Vec<&'static str> {
         match self.reader {
             Reader::Keyword(words) => words(),
             Reader::Code | Reader::GrpcCode => code_names(),
@@ -248,7 +248,7 @@ impl SlotRow {
     }
 
     /// Returns the kind of name that this slot refers to, if it takes a declared name.
-    pub fn names(&self) -> Option<NameKind> {
+    pub(crate) fn names(&self) -> Option<NameKind> {
         match self.reader {
             Reader::Name(kind) => Some(kind),
             _ => None,

@@ -17,7 +17,7 @@ pub struct Span {
 
 impl Span {
     /// Returns the span from the start of `self` to the end of `other`. Both must be on one line.
-    pub fn to(self, other: Span) -> Span {
+    pub(crate) fn to(self, other: Span) -> Span {
         Span {
             width: (other.column + other.width).saturating_sub(self.column),
             end: other.end,
@@ -51,7 +51,7 @@ pub enum Eol {
 
 impl Eol {
     /// Returns the characters of the line ending.
-    pub fn text(self) -> &'static str {
+    pub(crate) fn text(self) -> &'static str {
         match self {
             Eol::None => "",
             Eol::Lf => "\n",
@@ -73,7 +73,7 @@ pub(crate) struct SourceLine<'a> {
 
 impl SourceLine<'_> {
     /// Returns the span of bytes `start..end` of this line. Both must be character boundaries.
-    pub fn span(&self, start: usize, end: usize) -> Span {
+    pub(crate) fn span(&self, start: usize, end: usize) -> Span {
         let chars = |range: &str| u32::try_from(range.chars().count()).unwrap_or(u32::MAX);
         Span {
             line: self.line,

@@ -34,7 +34,7 @@ impl<T: Clone> ChunkedLog<T> {
     }
 
     /// Appends an item.
-    pub fn push(&mut self, item: T) {
+    pub(crate) fn push(&mut self, item: T) {
         self.tail.push(item);
         if self.tail.len() == CHUNK {
             self.full.push(std::mem::take(&mut self.tail).into());
@@ -42,7 +42,7 @@ impl<T: Clone> ChunkedLog<T> {
     }
 
     /// Shortens the list to `len` items.
-    pub fn truncate(&mut self, len: usize) {
+    pub(crate) fn truncate(&mut self, len: usize) {
         if len >= self.len() {
             return;
         }

@@ -9,7 +9,7 @@ pub struct StableHasher(u64);
 
 impl StableHasher {
     /// Continues from an earlier hash; pass 0 to start a new one.
-    pub fn from(state: u64) -> Self {
+    pub(crate) fn from(state: u64) -> Self {
         Self(state ^ 0x9e37_79b9_7f4a_7c15)
     }
 

@@ -1,6 +1,6 @@
 //! Ids, hashing, randomness and small containers.
 
-pub mod chunked_log;
+pub(crate) mod chunked_log;
 pub mod code;
 pub mod compact_sort;
 pub(crate) mod derived;

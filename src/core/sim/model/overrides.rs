@@ -173,7 +173,7 @@ impl Constant {
     }
 
     /// Smallest and greatest legal value; ratios are in percent.
-    pub fn range(&self) -> (i64, i64) {
+    pub(crate) fn range(&self) -> (i64, i64) {
         let least = match self.name {
             name if MAY_BE_NEVER.contains(&name) => NEVER,
             name if AT_LEAST_ONE.contains(&name) => 1,

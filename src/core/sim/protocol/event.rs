@@ -326,7 +326,7 @@ impl Event {
     /// Returns the priority among events with the same timestamp. Classes run in this order:
     /// commands, arrivals and time-outs, broker and proxy timers, membership notifications, client
     /// timers, listener calls and producer threads.
-    pub fn place(&self) -> EventPriority {
+    pub(crate) fn place(&self) -> EventPriority {
         match self {
             Self::Command(_) => EventPriority::new(0, 0),
             Self::Arrival { to, packet: Packet::MembersChanged { joiner, .. }, .. } => {
@@ -509,11 +509,11 @@ impl ClientTimer {
 
 /// Priority among events with the same timestamp: class first, then rank. See [`Event::place`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct EventPriority(pub u32);
+pub(crate) struct EventPriority(pub u32);
 
 impl EventPriority {
     /// Class 0 to 7, rank below 2^28.
-    pub fn new(class: u8, rank: u32) -> Self {
+    pub(crate) fn new(class: u8, rank: u32) -> Self {
         Self((u32::from(class) << 28) | (rank & 0x0fff_ffff))
     }
 

@@ -10,5 +10,5 @@ pub mod message;
 pub mod participants;
 pub mod pop;
 pub mod pop_packet;
-pub mod pop_timer;
+pub(crate) mod pop_timer;
 pub mod property;

@@ -335,7 +335,7 @@ pub enum PopPacket {
 
 impl PopPacket {
     /// Rank at the receiver, as in [`crate::protocol::event::Packet`]: append, ack, heartbeat, pop.
-    pub fn rank(&self) -> u32 {
+    pub(crate) fn rank(&self) -> u32 {
         match self {
             Self::Submit { .. } | Self::SubmitMany { .. } | Self::SubmitTo { .. } => 1,
             Self::SendBatch { .. } => 1,
@@ -364,7 +364,7 @@ impl PopPacket {
     }
 
     /// For a request that expects a response, returns its header and kind.
-    pub fn request(&self) -> Option<(Rpc, RequestKind)> {
+    pub(crate) fn request(&self) -> Option<(Rpc, RequestKind)> {
         match self {
             Self::Submit { rpc, .. }
             | Self::SubmitMany { rpc, .. }
@@ -382,7 +382,7 @@ impl PopPacket {
 
 impl PopPacket {
     /// Returns the kind that drop rules match.
-    pub fn kind(&self) -> PacketKind {
+    pub(crate) fn kind(&self) -> PacketKind {
         match self {
             Self::Submit { .. } | Self::SubmitMany { .. } | Self::SubmitTo { .. } => {
                 PacketKind::Send

@@ -17,7 +17,7 @@ pub enum PopTimer {
 
 impl PopTimer {
     /// Rank among the timers of a broker.
-    pub fn rank(self) -> u32 {
+    pub(crate) fn rank(self) -> u32 {
         match self {
             Self::LockFree(..) => 0x101,
             Self::PollScan => 0x103,
@@ -54,7 +54,7 @@ pub enum GrpcTimer {
 
 impl GrpcTimer {
     /// Rank among the timers of a client, below 16.
-    pub fn rank(self) -> u32 {
+    pub(crate) fn rank(self) -> u32 {
         match self {
             Self::Assignments | Self::Settings | Self::Reconnect | Self::AskAgain => 0,
             Self::Receive(_) => 3,

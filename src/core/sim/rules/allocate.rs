@@ -3,8 +3,6 @@
 
 use std::fmt;
 
-use crate::base::compact_sort::CompactSort as _;
-
 /// Invalid input to a strategy. The texts are those of RocketMQ's `IllegalArgumentException`s.
 /// Source: `AbstractAllocateMessageQueueStrategy.check`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -102,34 +100,6 @@ pub fn by_machine_room<Q: Clone>(
     own.chain(extra).map(|queue| (*queue).clone()).collect()
 }
 
-/// Returns the share under the nearby strategy. Queues are allocated with [`averagely`] within
-/// their machine room, or among all members if the room has none. `member_rooms` holds each
-/// member's room, in sorted member order. Source: `AllocateMachineRoomNearby`.
-pub fn machine_room_nearby<Q: Clone>(
-    queues: &[Q],
-    member_rooms: &[&str],
-    index: usize,
-    room_of: impl Fn(&Q) -> &str,
-) -> Vec<Q> {
-    let Some(&own_room) = member_rooms.get(index) else {
-        return Vec::new();
-    };
-    let in_room = |room: &str| -> Vec<Q> {
-        queues.iter().filter(|queue| room_of(queue) == room).cloned().collect()
-    };
-    let neighbours = member_rooms.iter().filter(|room| **room == own_room).count();
-    let rank = member_rooms.iter().take(index).filter(|room| **room == own_room).count();
-    let mut share = averagely(&in_room(own_room), neighbours, rank).to_vec();
-    let mut deserted: Vec<&str> =
-        queues.iter().map(&room_of).filter(|room| !member_rooms.contains(room)).collect();
-    deserted.order();
-    deserted.dedup();
-    for room in deserted {
-        share.extend_from_slice(averagely(&in_room(room), member_rooms.len(), index));
-    }
-    share
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -182,19 +152,6 @@ mod tests {
                 .collect()
         };
         assert_eq!((share(0), share(1), share(2)), (vec![0, 1, 4], vec![2, 3], vec![]));
-    }
-
-    #[test]
-    fn nearby_shares_deserted_rooms_among_all() {
-        let queues = [("a", 0), ("a", 1), ("b", 2), ("c", 3), ("c", 4)];
-        let members = ["a", "a", "b"];
-        let share = |index| -> Vec<i32> {
-            machine_room_nearby(&queues, &members, index, |queue| queue.0)
-                .iter()
-                .map(|q| q.1)
-                .collect()
-        };
-        assert_eq!((share(0), share(1), share(2)), (vec![0, 3], vec![1, 4], vec![2]));
     }
 
     #[test]

@@ -38,7 +38,7 @@ pub fn message_type(properties: Properties) -> TopicType {
 }
 
 /// Types that the route of a topic tells SDKs to accept. Source: proxy `RouteActivity`.
-pub fn accepted_types(topic: TopicType) -> Vec<TopicType> {
+pub(crate) fn accepted_types(topic: TopicType) -> Vec<TopicType> {
     match topic {
         TopicType::Mixed => {
             vec![TopicType::Normal, TopicType::Fifo, TopicType::Delay, TopicType::Transaction]

@@ -3,11 +3,11 @@
 use crate::base::ids::Ms;
 
 /// Entries of one consume-queue file (`mappedFileSizeConsumeQueue` / 20).
-pub const ENTRIES_PER_FILE: i64 = 300_000;
+pub(crate) const ENTRIES_PER_FILE: i64 = 300_000;
 
 /// The search variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum TimeSearch {
+pub(crate) enum TimeSearch {
     /// 5.1.1+: the first message stored at or after the time, or the maximum offset if there is
     /// none.
     LowerBound,
@@ -19,7 +19,7 @@ pub enum TimeSearch {
 /// store time of an offset from `min` on. A queue without messages gives 0.
 ///
 /// Source: `ConsumeQueue.getOffsetInQueueByTime`, since 5.1.1 `binarySearchInQueueByTime`.
-pub fn offset_by_time(
+pub(crate) fn offset_by_time(
     rule: TimeSearch,
     (min, max): (i64, i64),
     time_ms: Ms,

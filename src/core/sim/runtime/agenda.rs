@@ -102,7 +102,7 @@ impl Agenda {
     }
 
     /// Time of the next event.
-    pub fn next_at(&self) -> Option<Ms> {
+    pub(crate) fn next_at(&self) -> Option<Ms> {
         self.heap.peek().map(|key| key.at_ms)
     }
 

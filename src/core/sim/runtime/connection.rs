@@ -83,7 +83,7 @@ impl Connections {
     }
 
     /// Number of the open connection to a broker.
-    pub fn open(&self, broker: BrokerId) -> Option<u32> {
+    pub(crate) fn open(&self, broker: BrokerId) -> Option<u32> {
         self.of.get(&broker).filter(|c| c.open).map(|c| c.number)
     }
 

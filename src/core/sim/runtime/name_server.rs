@@ -67,7 +67,7 @@ impl Route {
 
 impl NameServer {
     /// Registers a broker in the routes. Returns true if it was not listed before.
-    pub fn register(&mut self, broker: BrokerId, now_ms: Ms) -> bool {
+    pub(crate) fn register(&mut self, broker: BrokerId, now_ms: Ms) -> bool {
         if self.brokers.len() <= broker.index() {
             self.brokers.resize(broker.index() + 1, Registration::default());
         }
@@ -81,14 +81,14 @@ impl NameServer {
     }
 
     /// Removes a broker from the routes. Returns true if it was listed.
-    pub fn remove(&mut self, broker: BrokerId) -> bool {
+    pub(crate) fn remove(&mut self, broker: BrokerId) -> bool {
         self.brokers
             .get_mut(broker.index())
             .is_some_and(|known| std::mem::replace(&mut known.listed, false))
     }
 
     /// Records the immediate registration that every running broker makes when a topic changes.
-    pub fn topic_changed(&mut self, now_ms: Ms, is_up: impl Fn(usize) -> bool) {
+    pub(crate) fn topic_changed(&mut self, now_ms: Ms, is_up: impl Fn(usize) -> bool) {
         for (index, known) in self.brokers.iter_mut().enumerate() {
             if known.listed && is_up(index) {
                 known.last_ms = now_ms;
@@ -97,7 +97,7 @@ impl NameServer {
     }
 
     /// True when a broker is in the routes.
-    pub fn lists(&self, broker: BrokerId) -> bool {
+    pub(crate) fn lists(&self, broker: BrokerId) -> bool {
         self.brokers.get(broker.index()).is_some_and(|known| known.listed)
     }
 
@@ -123,7 +123,7 @@ impl NameServer {
     /// Returns the time of the scan that removes a broker which stops registering now: the first
     /// scan more than the expiry time after its last registration. Source:
     /// `RouteInfoManager.scanNotActiveBroker`.
-    pub fn expiry_ms(&self, model: &Model, broker: BrokerId, now_ms: Ms) -> Ms {
+    pub(crate) fn expiry_ms(&self, model: &Model, broker: BrokerId, now_ms: Ms) -> Ms {
         let Some(known) = self.brokers.get(broker.index()) else { return now_ms };
         let first_ms = known.since_ms + model.register_broker_initial_delay_ms;
         let period = model.register_name_server_period_ms.max(1);
@@ -142,7 +142,7 @@ impl NameServer {
     }
 
     /// Sets or removes an order conf.
-    pub fn set_order_conf(&mut self, topic: TopicId, conf: Option<OrderConf>) {
+    pub(crate) fn set_order_conf(&mut self, topic: TopicId, conf: Option<OrderConf>) {
         match conf {
             Some(conf) => self.order_confs.insert(topic, conf),
             None => self.order_confs.remove(&topic),
@@ -166,7 +166,7 @@ impl NameServer {
 ///
 /// # Errors
 /// The part that names no broker or no number.
-pub fn parse_order_conf(names: &Names, text: &str) -> Result<OrderConf, String> {
+pub(crate) fn parse_order_conf(names: &Names, text: &str) -> Result<OrderConf, String> {
     let part = |part: &str| {
         let (name, count) = part.split_once(':')?;
         let count = count.trim().parse::<u16>().ok().filter(|n| *n <= 1_024)?;

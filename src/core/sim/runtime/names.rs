@@ -95,7 +95,7 @@ pub struct Group {
 
 impl Group {
     /// Creates a group with default settings.
-    pub fn created(
+    pub(crate) fn created(
         (name, listener): (String, ListenerKind),
         subscriptions: Vec<Subscribed>,
         retry_topic: TopicId,
@@ -215,11 +215,11 @@ pub const WHEEL_TOPIC: TopicId = TopicId(1);
 /// The topic of half messages.
 pub const HALF_TOPIC: TopicId = TopicId(2);
 /// The topic of transactions that were checked too often.
-pub const TRANSACTION_CHECK_MAX_TOPIC: TopicId = TopicId(3);
+pub(crate) const TRANSACTION_CHECK_MAX_TOPIC: TopicId = TopicId(3);
 /// Maximum number of topics in a run.
-pub const MAX_TOPICS: usize = 1_000;
+pub(crate) const MAX_TOPICS: usize = 1_000;
 /// Maximum number of message groups in a run.
-pub const MAX_SERIES: usize = 20_000;
+pub(crate) const MAX_SERIES: usize = 20_000;
 
 impl Default for Names {
     fn default() -> Self {
@@ -323,7 +323,7 @@ impl Names {
     }
 
     /// Maps a POP retry topic to its original topic, and any other topic to itself.
-    pub fn normal_topic(&self, topic: TopicId) -> TopicId {
+    pub(crate) fn normal_topic(&self, topic: TopicId) -> TopicId {
         match self.topics[topic.index()].usage {
             TopicUse::PopRetry(_, of) => of,
             _ => topic,
@@ -368,12 +368,12 @@ impl Names {
     }
 
     /// Returns a series by its short name, creating it with the name as its key if needed.
-    pub fn series_or_new(&mut self, name: &str) -> MessageGroupId {
+    pub(crate) fn series_or_new(&mut self, name: &str) -> MessageGroupId {
         self.series(name).unwrap_or_else(|| self.add_series(name, Some(name)))
     }
 
     /// Declares or redeclares a series.
-    pub fn add_series(&mut self, name: &str, key: Option<&str>) -> MessageGroupId {
+    pub(crate) fn add_series(&mut self, name: &str, key: Option<&str>) -> MessageGroupId {
         let group = MessageGroup {
             name: name.to_owned(),
             key: key.map(str::to_owned),
@@ -422,7 +422,7 @@ impl Names {
     }
 
     /// Interns a tag and returns its number.
-    pub fn tag(&mut self, name: Option<&str>) -> u16 {
+    pub(crate) fn tag(&mut self, name: Option<&str>) -> u16 {
         let number = intern(&mut self.tags, name);
         for tag in &self.tags[self.tag_hashes.len()..] {
             self.tag_hashes.push(i64::from(java_hash(tag)));
@@ -436,12 +436,12 @@ impl Names {
     }
 
     /// Hash of a tag by its number; the index of the store keeps only this.
-    pub fn tag_hash(&self, tag: u16) -> i64 {
+    pub(crate) fn tag_hash(&self, tag: u16) -> i64 {
         self.tag_hashes.get(usize::from(tag)).copied().unwrap_or(0)
     }
 
     /// Interns a key and returns its number.
-    pub fn key(&mut self, name: Option<&str>) -> u16 {
+    pub(crate) fn key(&mut self, name: Option<&str>) -> u16 {
         intern(&mut self.keys, name)
     }
 

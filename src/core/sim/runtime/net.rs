@@ -66,7 +66,7 @@ impl Net {
     }
 
     /// Sets a latency; None stands for any party.
-    pub fn set_latency_ms(&mut self, from: Option<Party>, to: Option<Party>, ms: Ms) {
+    pub(crate) fn set_latency_ms(&mut self, from: Option<Party>, to: Option<Party>, ms: Ms) {
         match (from, to) {
             (None, None) => {
                 self.latency_ms = ms;
@@ -79,7 +79,7 @@ impl Net {
     }
 
     /// Creates or ends a network partition between two parties.
-    pub fn set_cut(&mut self, a: Party, b: Party, cut: bool) {
+    pub(crate) fn set_cut(&mut self, a: Party, b: Party, cut: bool) {
         let pair = (a.min(b), a.max(b));
         match cut {
             true => self.cuts.insert(pair),
@@ -92,18 +92,13 @@ impl Net {
         !self.cuts.is_empty() && self.cuts.contains(&(a.min(b), a.max(b)))
     }
 
-    /// Returns all partitioned pairs, sorted.
-    pub fn cuts(&self) -> impl Iterator<Item = (Party, Party)> + '_ {
-        self.cuts.iter().copied()
-    }
-
     /// Returns how a stopped party responds to connection attempts; None when it is up.
-    pub fn gone(&self, party: Party) -> Option<Gone> {
+    pub(crate) fn gone(&self, party: Party) -> Option<Gone> {
         self.gone.get(&party).copied()
     }
 
     /// Marks a party as down (Some) or up (None).
-    pub fn set_gone(&mut self, party: Party, how: Option<Gone>) {
+    pub(crate) fn set_gone(&mut self, party: Party, how: Option<Gone>) {
         match how {
             Some(how) => drop(self.gone.insert(party, how)),
             None => drop(self.gone.remove(&party)),
@@ -111,7 +106,7 @@ impl Net {
     }
 
     /// Adds a drop rule.
-    pub fn drop_next(&mut self, rule: DropRule) {
+    pub(crate) fn drop_next(&mut self, rule: DropRule) {
         self.drops.push(rule);
     }
 
@@ -145,7 +140,7 @@ impl Net {
     }
 
     /// Sends a packet; `extra_ms` is added to the latency.
-    pub fn send(
+    pub(crate) fn send(
         &mut self,
         agenda: &mut Agenda,
         facts: &mut Vec<Fact>,
@@ -172,7 +167,7 @@ impl Net {
 
     /// Sends a response, and schedules the requester's time-out if it cannot arrive by the
     /// deadline.
-    pub fn answer(
+    pub(crate) fn answer(
         &mut self,
         agenda: &mut Agenda,
         facts: &mut Vec<Fact>,

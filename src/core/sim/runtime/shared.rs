@@ -49,7 +49,7 @@ pub struct Shared {
 
 impl Shared {
     /// Creates the state of a new run.
-    pub fn new(seed: u64, model: Model) -> Self {
+    pub(crate) fn new(seed: u64, model: Model) -> Self {
         Self {
             now_ms: 0,
             model: Rc::new(model),
@@ -67,7 +67,7 @@ impl Shared {
 
     /// Returns the POP retry topic of `group` and `topic`, creating it if needed. A retry topic is
     /// its own retry topic.
-    pub fn pop_retry_topic_or_new(&mut self, group: GroupId, topic: TopicId) -> TopicId {
+    pub(crate) fn pop_retry_topic_or_new(&mut self, group: GroupId, topic: TopicId) -> TopicId {
         if matches!(self.names.topics[topic.index()].usage, TopicUse::PopRetry(..)) {
             return topic;
         }
@@ -88,40 +88,46 @@ impl Shared {
     }
 
     /// Records a fact.
-    pub fn fact(&mut self, fact: Fact) {
+    pub(crate) fn fact(&mut self, fact: Fact) {
         self.facts.push(fact);
     }
 
     /// Schedules an event after a delay.
-    pub fn after(&mut self, delay_ms: Ms, event: Event) {
+    pub(crate) fn after(&mut self, delay_ms: Ms, event: Event) {
         self.agenda.schedule(self.now_ms + delay_ms, event);
     }
 
     /// Schedules an event at an instant.
-    pub fn at(&mut self, at_ms: Ms, event: Event) {
+    pub(crate) fn at(&mut self, at_ms: Ms, event: Event) {
         self.agenda.schedule(at_ms, event);
     }
 
     /// Sends a packet over the network.
-    pub fn send(&mut self, from: Party, to: Party, packet: Packet) {
+    pub(crate) fn send(&mut self, from: Party, to: Party, packet: Packet) {
         let Self { net, agenda, facts, now_ms, .. } = self;
         net.send(agenda, facts, *now_ms, (from, to), 0, packet);
     }
 
     /// Sends a packet with extra latency.
-    pub fn send_slowly(&mut self, from: Party, to: Party, extra_ms: Ms, packet: Packet) {
+    pub(crate) fn send_slowly(&mut self, from: Party, to: Party, extra_ms: Ms, packet: Packet) {
         let Self { net, agenda, facts, now_ms, .. } = self;
         net.send(agenda, facts, *now_ms, (from, to), extra_ms, packet);
     }
 
     /// Sends the response to a request.
-    pub fn answer(&mut self, from: Party, to: Party, rpc: (Rpc, RequestKind), packet: Packet) {
+    pub(crate) fn answer(
+        &mut self,
+        from: Party,
+        to: Party,
+        rpc: (Rpc, RequestKind),
+        packet: Packet,
+    ) {
         let Self { net, agenda, facts, now_ms, .. } = self;
         net.answer(agenda, facts, *now_ms, (from, to), rpc, packet);
     }
 
     /// Schedules a request's time-out at its deadline; an earlier response takes precedence.
-    pub fn give_up(&mut self, party: Party, rpc: Rpc, request: RequestKind) {
+    pub(crate) fn give_up(&mut self, party: Party, rpc: Rpc, request: RequestKind) {
         let at_ms = rpc.deadline_ms.max(self.now_ms);
         self.at(at_ms, Event::TimedOut { party, token: rpc.token, request });
     }

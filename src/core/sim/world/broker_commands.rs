@@ -16,7 +16,7 @@ use crate::runtime::name_server::parse_order_conf;
 use crate::runtime::net::Gone;
 
 /// Maximum number of brokers in a run.
-pub const MAX_BROKERS: usize = 16;
+pub(crate) const MAX_BROKERS: usize = 16;
 
 impl World {
     pub(super) fn apply_broker(&mut self, command: &Command) -> Applied {

@@ -22,13 +22,13 @@ use crate::runtime::names::{Group, Topic, TopicUse, MAX_SERIES, MAX_TOPICS};
 use crate::runtime::net::DropRule;
 
 /// Maximum number of queues in a topic.
-pub const MAX_QUEUES: i64 = 1_024;
+pub(crate) const MAX_QUEUES: i64 = 1_024;
 /// Maximum number of consumer processes in a run.
-pub const MAX_CLIENTS: usize = 4_000;
+pub(crate) const MAX_CLIENTS: usize = 4_000;
 /// Maximum number of producers in a run.
-pub const MAX_PRODUCERS: usize = 1_000;
+pub(crate) const MAX_PRODUCERS: usize = 1_000;
 /// Maximum number of messages in one load.
-pub const MAX_LOAD: i64 = 10_000_000;
+pub(crate) const MAX_LOAD: i64 = 10_000_000;
 
 pub(super) type Applied = Result<(), Refusal>;
 
@@ -549,7 +549,7 @@ impl World {
 }
 
 /// A, B, … Z, AA, AB, … for the message groups of a load.
-pub fn series_name(mut number: u32) -> String {
+pub(crate) fn series_name(mut number: u32) -> String {
     let mut letters = Vec::new();
     loop {
         letters.push(char::from(b'A' + (number % 26) as u8));

@@ -5,7 +5,7 @@ use crate::base::ids::{MessageQueue, TopicId};
 use crate::protocol::message::Record;
 
 /// Maximum number of messages returned by a lookup (`maxMsgsNumBatch`).
-pub const MAX_FOUND: usize = 64;
+pub(crate) const MAX_FOUND: usize = 64;
 
 impl World {
     /// Messages of a topic that carry a key, over all brokers, oldest first, at most

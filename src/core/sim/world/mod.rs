@@ -96,7 +96,7 @@ impl World {
 
     /// Hash of the run up to here: every event and every fact of it, in order. Hashes can be compared
     /// only within one release.
-    pub fn hash(&self) -> u64 {
+    pub(crate) fn hash(&self) -> u64 {
         self.chain
     }
 
@@ -161,7 +161,7 @@ impl World {
     }
 
     /// Applies a command as its own event, at `at_ms` clamped by [`World::reachable`].
-    pub fn apply_at(&mut self, at_ms: Ms, index: u32, command: &Command) {
+    pub(crate) fn apply_at(&mut self, at_ms: Ms, index: u32, command: &Command) {
         self.begin_event(self.reachable(at_ms));
         self.apply(index, command);
         self.end_event();

@@ -19,7 +19,7 @@ use crate::protocol::pop_packet::Act;
 use crate::protocol::pop_timer::GrpcTimer;
 
 /// Maximum number of proxies in a run.
-pub const MAX_PROXIES: usize = 64;
+pub(crate) const MAX_PROXIES: usize = 64;
 
 impl World {
     pub(super) fn apply_pop(&mut self, command: &PopCommand) -> Applied {

@@ -24,7 +24,7 @@ pub(super) struct SeriesChoice {
 
 impl SeriesChoice {
     /// Resolves the entered `text`.
-    pub fn of(run: &Run<'_>, text: &str) -> Result<Self, DraftError> {
+    pub(crate) fn of(run: &Run<'_>, text: &str) -> Result<Self, DraftError> {
         let text = text.trim();
         let names = &run.world.shared.names;
         let own = |series: &str| Self { series: series.to_owned(), declared: None };
@@ -48,7 +48,7 @@ impl SeriesChoice {
     }
 
     /// Returns the message group as it exists or will be created.
-    pub fn group(&self, run: &Run<'_>) -> MessageGroup {
+    pub(crate) fn group(&self, run: &Run<'_>) -> MessageGroup {
         let names = &run.world.shared.names;
         let known = names.series(&self.series).filter(|_| self.declared.is_none());
         known.map(|id| names.series[id.index()].clone()).unwrap_or_else(|| {

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use lockstep_sim::base::ids::Ms;
 
 /// Maximum number of points in a line.
-pub const MAX_POINTS: usize = 256;
+pub(crate) const MAX_POINTS: usize = 256;
 
 /// Initial bucket width.
 const FIRST_MS: Ms = 100;
@@ -56,11 +56,11 @@ pub(super) struct Counts {
 }
 
 impl Counts {
-    pub fn add_latency(&mut self, ms: Ms) {
+    pub(crate) fn add_latency(&mut self, ms: Ms) {
         insert(&mut self.latency, ms);
     }
 
-    pub fn add_call(&mut self, ms: Ms) {
+    pub(crate) fn add_call(&mut self, ms: Ms) {
         insert(&mut self.calls, ms);
     }
 
@@ -102,22 +102,22 @@ impl Default for Buckets {
 
 impl Buckets {
     /// Creates buckets that start at `from_ms`.
-    pub fn since(from_ms: Ms) -> Self {
+    pub(crate) fn since(from_ms: Ms) -> Self {
         Self { from_ms, ..Self::default() }
     }
 
     /// Returns the number of closed buckets.
-    pub fn closed(&self) -> usize {
+    pub(crate) fn closed(&self) -> usize {
         self.list.len() - 1
     }
 
     /// Whether a time is past the end of the open bucket.
-    pub fn is_past_open(&self, at_ms: Ms) -> bool {
+    pub(crate) fn is_past_open(&self, at_ms: Ms) -> bool {
         at_ms >= self.from_ms + self.list.len() as Ms * self.width_ms
     }
 
     /// Returns the open bucket.
-    pub fn open(&mut self) -> &mut Counts {
+    pub(crate) fn open(&mut self) -> &mut Counts {
         if self.list.is_empty() {
             self.list.push(Counts::default());
         }
@@ -126,7 +126,7 @@ impl Buckets {
     }
 
     /// Closes the open bucket. Returns `true` if adjacent pairs were merged.
-    pub fn close(&mut self) -> bool {
+    pub(crate) fn close(&mut self) -> bool {
         self.list.push(Counts::default());
         if self.closed() < MAX_POINTS {
             return false;
@@ -144,12 +144,12 @@ impl Buckets {
     }
 
     /// Returns all buckets up to `now_ms`.
-    pub fn view(&self, now_ms: Ms) -> Vec<Bucket> {
+    pub(crate) fn view(&self, now_ms: Ms) -> Vec<Bucket> {
         self.joined(now_ms, 0)
     }
 
     /// Like [`Self::view`], but pools adjacent buckets that have few samples.
-    pub fn pooled(&self, now_ms: Ms) -> Vec<Bucket> {
+    pub(crate) fn pooled(&self, now_ms: Ms) -> Vec<Bucket> {
         self.joined(now_ms, POOLED)
     }
 

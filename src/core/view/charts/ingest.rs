@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};

@@ -8,7 +8,8 @@ mod queue_time;
 
 use std::rc::Rc;
 
-pub use buckets::{Bucket, Quantiles, MAX_POINTS};
+pub(crate) use buckets::MAX_POINTS;
+pub use buckets::{Bucket, Quantiles};
 pub use ingest::Charts;
 use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::compact_sort::CompactSort as _;
@@ -19,7 +20,7 @@ pub use queue_time::Spent;
 use crate::stage::hue;
 
 /// Maximum number of message groups in [`ChartsView::waiting`].
-pub const MAX_WAITING: usize = 12;
+pub(crate) const MAX_WAITING: usize = 12;
 
 /// A line of (time, value) points in time order.
 pub type Points = Vec<(Ms, i64)>;

@@ -14,9 +14,9 @@ use super::{Comparison, Side, TOLERANCE_MS};
 /// counted as different.
 const MAX_EXAMINED: usize = 2_000;
 /// Maximum number of rows listed.
-pub const MAX_ROWS: usize = 12;
+pub(crate) const MAX_ROWS: usize = 12;
 /// Maximum number of messages in an [`OrderRow`].
-pub const MAX_ORDER: usize = 8;
+pub(crate) const MAX_ORDER: usize = 8;
 
 /// State of a message in one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -24,7 +24,7 @@ struct Holder {
 
 impl Holders {
     /// Applies an item; `client` is the consumer that it concerns.
-    pub fn follow(&mut self, item: &Item, client: Option<ClientId>) {
+    pub(crate) fn follow(&mut self, item: &Item, client: Option<ClientId>) {
         let Some(client) = client else { return };
         let had = self.0.iter().position(|holder| holder.client == client);
         let since_ms = item.at_ms;
@@ -45,25 +45,25 @@ impl Holders {
     }
 
     /// Returns the shared name ids of the holders, sorted.
-    pub fn names(&self) -> Vec<u32> {
+    pub(crate) fn names(&self) -> Vec<u32> {
         let mut names: Vec<u32> = self.0.iter().map(|holder| holder.name).collect();
         names.order();
         names
     }
 
     /// Returns the latest holder and the time it took the message, in ms.
-    pub fn last(&self) -> Option<(ClientId, Ms)> {
+    pub(crate) fn last(&self) -> Option<(ClientId, Ms)> {
         self.0.last().map(|holder| (holder.client, holder.since_ms))
     }
 
     /// Returns the attempt number of the latest holder. It need not be the highest, because an
     /// offset reset restarts the count.
-    pub fn attempt(&self) -> Option<u32> {
+    pub(crate) fn attempt(&self) -> Option<u32> {
         self.0.last().map(|holder| holder.attempt)
     }
 
     /// Returns a holder other than `client`.
-    pub fn besides(&self, client: ClientId) -> Option<ClientId> {
+    pub(crate) fn besides(&self, client: ClientId) -> Option<ClientId> {
         self.0.iter().map(|holder| holder.client).rfind(|other| *other != client)
     }
 }

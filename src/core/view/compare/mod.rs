@@ -23,7 +23,7 @@ mod transitions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-pub use differences::{Difference, Differences, OrderRow, Standing, State, MAX_ORDER, MAX_ROWS};
+pub use differences::{Difference, Differences, OrderRow, Standing, State};
 pub use divergence::{Did, Divergence, How};
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, ProducerId};
 use lockstep_sim::protocol::command::Command;
@@ -36,7 +36,7 @@ pub use shared_clock::Runs;
 use strand::{Key, Strand};
 
 /// Times closer than this count as equal, because the page shows tenths of a second.
-pub const TOLERANCE_MS: Ms = 100;
+pub(crate) const TOLERANCE_MS: Ms = 100;
 
 /// One of the two runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]

@@ -33,7 +33,7 @@ pub(super) struct Names {
 
 impl Names {
     /// Interns a name and returns its shared id.
-    pub fn name(&mut self, name: &str) -> u32 {
+    pub(crate) fn name(&mut self, name: &str) -> u32 {
         if let Some(number) = self.names.get(name) {
             return *number;
         }
@@ -44,39 +44,39 @@ impl Names {
     }
 
     /// Returns the shared id of an already interned name.
-    pub fn known(&self, name: &str) -> Option<u32> {
+    pub(crate) fn known(&self, name: &str) -> Option<u32> {
         self.names.get(name).copied()
     }
 
     /// Returns a run's consumer group for a shared id; `None` if it has no group of that name.
-    pub fn group_in(&self, world: &World, group: u32) -> Option<GroupId> {
+    pub(crate) fn group_in(&self, world: &World, group: u32) -> Option<GroupId> {
         world.shared.names.group(self.called.get(group as usize)?)
     }
 
-    pub fn client(&mut self, world: &World, client: ClientId) -> u32 {
+    pub(crate) fn client(&mut self, world: &World, client: ClientId) -> u32 {
         self.name(&world.shared.names.clients[client.index()])
     }
 
-    pub fn group(&mut self, side: Side, world: &World, group: GroupId) -> u32 {
+    pub(crate) fn group(&mut self, side: Side, world: &World, group: GroupId) -> u32 {
         let number = self.name(&world.shared.names.groups[group.index()].name);
         self.groups[side.index()].insert(number);
         number
     }
 
     /// Whether a consumer group is active in both runs.
-    pub fn in_both(&self, group: u32) -> bool {
+    pub(crate) fn in_both(&self, group: u32) -> bool {
         self.groups.iter().all(|groups| groups.contains(&group))
     }
 
     /// Returns the shared id of a consumer's group.
-    pub fn group_of(&mut self, side: Side, world: &World, client: ClientId) -> u32 {
+    pub(crate) fn group_of(&mut self, side: Side, world: &World, client: ClientId) -> u32 {
         match world.clients.get(client.index()) {
             Some(process) => self.group(side, world, process.group()),
             None => self.name(""),
         }
     }
 
-    pub fn queue(&mut self, shared: &Shared, queue: MessageQueue) -> Queue {
+    pub(crate) fn queue(&mut self, shared: &Shared, queue: MessageQueue) -> Queue {
         Queue {
             topic: self.name(&shared.names.topics[queue.topic.index()].name),
             broker: self.name(&shared.names.brokers[queue.broker.index()]),
@@ -86,7 +86,7 @@ impl Names {
 
     /// Returns the shared ids of a message's topic and message group; `None` if it has no message
     /// group and thus no order.
-    pub fn series(&mut self, shared: &Shared, msg: MsgId) -> Option<(u32, u32)> {
+    pub(crate) fn series(&mut self, shared: &Shared, msg: MsgId) -> Option<(u32, u32)> {
         let message = shared.message(msg);
         let group = &shared.names.series[message.series.index()];
         group.key.as_ref()?;
@@ -96,7 +96,7 @@ impl Names {
 
     /// Returns the shared id of a message, matched by topic and label, and among duplicates by
     /// occurrence.
-    pub fn message(&mut self, side: Side, shared: &Shared, msg: MsgId) -> u32 {
+    pub(crate) fn message(&mut self, side: Side, shared: &Shared, msg: MsgId) -> u32 {
         if let Some(number) = self.numbers[side.index()].get(&msg) {
             return *number;
         }
@@ -123,17 +123,17 @@ impl Names {
     }
 
     /// Returns a run's message for a shared id.
-    pub fn msg(&self, side: Side, number: u32) -> Option<MsgId> {
+    pub(crate) fn msg(&self, side: Side, number: u32) -> Option<MsgId> {
         self.both.get(number as usize)?[side.index()]
     }
 
     /// Returns the same message in the other run.
-    pub fn counterpart(&self, side: Side, msg: MsgId) -> Option<MsgId> {
+    pub(crate) fn counterpart(&self, side: Side, msg: MsgId) -> Option<MsgId> {
         self.msg(side.other(), *self.numbers[side.index()].get(&msg)?)
     }
 
     /// Returns the number of distinct messages across both runs.
-    pub fn messages(&self) -> usize {
+    pub(crate) fn messages(&self) -> usize {
         self.both.len()
     }
 }

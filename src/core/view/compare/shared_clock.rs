@@ -60,12 +60,6 @@ impl Runs<'_> {
         }
     }
 
-    /// Undoes one [`Self::step`] and returns its side.
-    pub fn back(&mut self) -> Option<Side> {
-        let side = self.last()?;
-        self.run_mut(side)?.back().then_some(side)
-    }
-
     /// Moves each run to its last event at or before `at_ms`.
     pub fn seek_time(&mut self, at_ms: Ms) {
         for side in Side::BOTH {

@@ -82,7 +82,7 @@ pub(super) struct Strand {
 
 impl Strand {
     /// Appends the next item of one run.
-    pub fn add(&mut self, key: Key, side: Side, item: Item) {
+    pub(crate) fn add(&mut self, key: Key, side: Side, item: Item) {
         self.sides[side.index()].push(item);
         let timeless = matches!(key, Key::Order { .. });
         while !self.diverged {
@@ -102,7 +102,7 @@ impl Strand {
 
     /// Returns the first differing item of each run, given that both were played to `horizon_ms`;
     /// `None` if they agree.
-    pub fn diverging(&self, horizon_ms: Ms) -> Option<[Option<&Item>; 2]> {
+    pub(crate) fn diverging(&self, horizon_ms: Ms) -> Option<[Option<&Item>; 2]> {
         let items = [self.sides[0].get(self.agreed), self.sides[1].get(self.agreed)];
         // Near the horizon, the other run may still produce the same item within the tolerance.
         let judged = |item: &&Item| item.at_ms + TOLERANCE_MS <= horizon_ms;
@@ -111,12 +111,12 @@ impl Strand {
     }
 
     /// Finds an item equal to `item` after the common prefix of a run.
-    pub fn later(&self, side: Side, item: &Item) -> Option<&Item> {
+    pub(crate) fn later(&self, side: Side, item: &Item) -> Option<&Item> {
         self.sides[side.index()].get(self.agreed..)?.iter().find(|other| other.what == item.what)
     }
 
     /// Returns the items of a run up to an event.
-    pub fn until(&self, side: Side, event: u32) -> &[Item] {
+    pub(crate) fn until(&self, side: Side, event: u32) -> &[Item] {
         let items = &self.sides[side.index()];
         &items[..items.partition_point(|item| item.event <= event)]
     }

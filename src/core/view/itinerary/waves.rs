@@ -48,7 +48,7 @@ pub fn waves(run: &Run<'_>, shown_event: u32) -> Vec<Wave> {
 }
 
 /// Like [`waves`], with the pulls and the commits of the consumer whose inside is drawn.
-pub fn waves_inside(run: &Run<'_>, shown_event: u32, open: Option<ClientId>) -> Vec<Wave> {
+pub(crate) fn waves_inside(run: &Run<'_>, shown_event: u32, open: Option<ClientId>) -> Vec<Wave> {
     waves_with(run, shown_event, open, Ending::Acknowledged, Pulls::OfOpenConsumer)
 }
 

@@ -34,11 +34,11 @@ pub(super) struct Scope<'a> {
 }
 
 impl Scope<'_> {
-    pub fn fact(&self, index: u32) -> &Fact {
+    pub(crate) fn fact(&self, index: u32) -> &Fact {
         &self.run.facts[index as usize].fact
     }
 
-    pub fn is_classic(&self, client: ClientId) -> bool {
+    pub(crate) fn is_classic(&self, client: ClientId) -> bool {
         self.run.world.clients[client.index()].classic().is_some()
     }
 
@@ -56,7 +56,7 @@ impl Scope<'_> {
     }
 
     /// Returns the first queue and offset at which the message was stored in its own topic.
-    pub fn home(&self) -> Option<(MessageQueue, u32)> {
+    pub(crate) fn home(&self) -> Option<(MessageQueue, u32)> {
         let topic = self.run.world.shared.message(self.msg).topic;
         let places = self.run.ledger.places_of(self.msg, self.run.facts.len());
         let stored = places.filter_map(|index| match *self.fact(index) {
@@ -69,7 +69,7 @@ impl Scope<'_> {
     }
 
     /// Returns the signals with the indices of their facts, in order.
-    pub fn signals(&self) -> Vec<(u32, Signal)> {
+    pub(crate) fn signals(&self) -> Vec<(u32, Signal)> {
         let own = self.facts_of(self.msg);
         let mut signals: Vec<_> = own.iter().map(|index| (*index, Signal::Own)).collect();
         signals.extend(self.deaths(&own));
@@ -158,7 +158,7 @@ impl Scope<'_> {
 
     /// Returns the fact with which a filter passed over a message that was never delivered. The
     /// fact only counts messages, so the tags or the consumer offset have to confirm it.
-    pub fn filtered_by(&self, queue: MessageQueue, own_offset: u32) -> Option<u32> {
+    pub(crate) fn filtered_by(&self, queue: MessageQueue, own_offset: u32) -> Option<u32> {
         let (world, group) = (self.run.world, self.group?);
         let committed = world.brokers[queue.broker.index()].offsets.get(&(group, queue));
         let is_passed = committed.is_some_and(|offset| *offset > i64::from(own_offset));

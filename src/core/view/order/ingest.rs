@@ -64,7 +64,7 @@ pub(super) struct Track {
 
 impl Track {
     /// Returns the number of failed attempts of a message so far.
-    pub fn failures(&self, msg: MsgId) -> u32 {
+    pub(crate) fn failures(&self, msg: MsgId) -> u32 {
         self.progress.get(&msg).map_or(0, |progress| progress.failures)
     }
 }

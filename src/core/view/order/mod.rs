@@ -129,7 +129,7 @@ pub struct GroupStrips {
 }
 
 /// Maximum length of [`GroupStrips::overtaken`].
-pub const MAX_OVERTAKEN: usize = 8;
+pub(crate) const MAX_OVERTAKEN: usize = 8;
 
 /// A message group in a topic.
 type GroupKey = (TopicId, MessageGroupId);

@@ -9,7 +9,7 @@ use lockstep_sim::rules::routing::{
     abs_hash, java_hash, modulo, moved, node_hash, proxy_queue, select_by_hash, selected,
     sip_hash24, Moved, RoundRobin, Sdk, GUAVA_SIP_K0, GUAVA_SIP_K1,
 };
-pub use names::{names, Names, NamesProblem, MAX_NAMES};
+pub use names::{names, Names, NamesProblem};
 
 /// Maximum number of queues, as in the scenario language.
 pub const MAX_QUEUES: u32 = 1_024;

@@ -1,7 +1,7 @@
 //! Parser of the routing calculator's list of message groups.
 
 /// Maximum number of groups in a list.
-pub const MAX_NAMES: usize = 10_000;
+pub(crate) const MAX_NAMES: usize = 10_000;
 
 /// A parsed list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

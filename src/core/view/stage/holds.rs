@@ -88,7 +88,7 @@ pub enum HoldState {
 }
 
 /// Maximum number of messages listed per hold.
-pub const SHOWN_OF_HOLD: usize = 32;
+pub(crate) const SHOWN_OF_HOLD: usize = 32;
 /// Maximum number of tokens per hold.
 const MAX_TOKENS_PER_HOLD: usize = 16;
 /// Maximum number of holds listed per consumer.

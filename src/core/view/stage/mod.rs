@@ -36,11 +36,11 @@ pub use row::{ConsumerState, ConsumerView, Idle, RowState, RowView};
 pub use token::{TokenLocation, TokenState, TokenView};
 
 /// Number of colours in the palette.
-pub const HUES: u16 = 8;
+pub(crate) const HUES: u16 = 8;
 
 /// Maximum number of message groups for colouring all of them. Above it colours would repeat too
 /// often, so only groups that the scenario names are coloured.
-pub const MAX_COLOURED: usize = 24;
+pub(crate) const MAX_COLOURED: usize = 24;
 
 /// Colour index of an uncoloured message, such as one without a message group.
 pub const NO_HUE: u8 = u8::MAX;

@@ -35,7 +35,7 @@ pub(super) struct PopStates<'a> {
 
 impl<'a> PopStates<'a> {
     /// Creates the context for a lane. Returns `None` if no group is selected.
-    pub fn new(scene: &'a Scene<'a>, view: &LaneView) -> Option<Self> {
+    pub(crate) fn new(scene: &'a Scene<'a>, view: &LaneView) -> Option<Self> {
         let (group, queue) = (scene.group?, view.queue);
         let broker: &Broker = scene.world.brokers.get(queue.broker.index())?;
         let key = (group, queue);
@@ -59,7 +59,7 @@ impl<'a> PopStates<'a> {
     }
 
     /// Returns the first unfinished offset. With unordered POP it can be below the consumer offset.
-    pub fn first_open(&self) -> i64 {
+    pub(crate) fn first_open(&self) -> i64 {
         self.open.first().map_or(self.next, |open| open.0.min(self.next))
     }
 
@@ -77,7 +77,7 @@ impl<'a> PopStates<'a> {
     }
 
     /// Returns the state of the record at `offset`.
-    pub fn of(&self, offset: i64) -> SlotState {
+    pub(crate) fn of(&self, offset: i64) -> SlotState {
         let now_ms = self.scene.world.now_ms();
         let hidden = |from_ms: Ms, until_ms: Ms, count: u32| {
             if self.held.binary_search(&offset).is_ok() {

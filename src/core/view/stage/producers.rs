@@ -18,7 +18,7 @@ use super::{
 use crate::known_queues::known_queues;
 
 /// Maximum number of ports; if more are needed, none is drawn.
-pub const MAX_PORTS: usize = 16;
+pub(crate) const MAX_PORTS: usize = 16;
 /// Number of scheduled commands searched for the next send.
 const LOOK_AHEAD: usize = 400;
 

@@ -154,31 +154,31 @@ impl<'a> Scene<'a> {
     }
 
     /// Returns the lane index of a queue.
-    pub fn lane(&self, queue: MessageQueue) -> Option<usize> {
+    pub(crate) fn lane(&self, queue: MessageQueue) -> Option<usize> {
         self.queues.iter().position(|q| *q == queue)
     }
 
     /// Returns a message with its label and colour.
-    pub fn name(&self, msg: MsgId) -> Named {
+    pub(crate) fn name(&self, msg: MsgId) -> Named {
         let shared = &self.world.shared;
         let series = shared.message(msg).series;
         Named { msg, label: shared.label(msg).to_string().into(), hue: hue(&shared.names, series) }
     }
 
     /// Returns the classic consumers of the selected group, including terminated ones.
-    pub fn clients(&self) -> impl Iterator<Item = &'a Client> + '_ {
+    pub(crate) fn clients(&self) -> impl Iterator<Item = &'a Client> + '_ {
         self.group.into_iter().flat_map(|group| self.clients_of(group))
     }
 
     /// Returns the classic consumers of `group`, including terminated ones.
-    pub fn clients_of(&self, group: GroupId) -> impl Iterator<Item = &'a Client> + use<'a> {
+    pub(crate) fn clients_of(&self, group: GroupId) -> impl Iterator<Item = &'a Client> + use<'a> {
         let classic = self.world.clients.iter().filter_map(|process| process.classic());
         classic.filter(move |client| client.group == group)
     }
 
     /// Returns a group's mark on the lanes: the first letter of its name that no earlier group
     /// uses.
-    pub fn mark(&self, group: GroupId) -> char {
+    pub(crate) fn mark(&self, group: GroupId) -> char {
         self.marks.get(group.index()).copied().unwrap_or('?')
     }
 
@@ -193,7 +193,7 @@ impl<'a> Scene<'a> {
     }
 
     /// Returns the view of any consumer group.
-    pub fn group_of(&self, id: GroupId) -> GroupView {
+    pub(crate) fn group_of(&self, id: GroupId) -> GroupView {
         let group = self.world.shared.group(id);
         GroupView {
             name: group.name.as_str().into(),
@@ -280,7 +280,13 @@ pub(super) struct Tokens {
 
 impl Tokens {
     /// Adds a token.
-    pub fn add(&mut self, scene: &Scene<'_>, name: Named, place: TokenLocation, state: TokenState) {
+    pub(crate) fn add(
+        &mut self,
+        scene: &Scene<'_>,
+        name: Named,
+        place: TokenLocation,
+        state: TokenState,
+    ) {
         let copies = self.copies.entry(name.msg).or_insert(0);
         let copy = std::mem::replace(copies, *copies + 1);
         let producer = scene.world.shared.message(name.msg).producer.index();

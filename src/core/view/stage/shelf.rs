@@ -16,11 +16,11 @@ use super::project::{Scene, Tokens};
 use super::{FoldedView, LevelView, ShelfView, TokenLocation, TokenState, TrayView};
 
 /// Number of tokens drawn per delay level, from its head.
-pub const SHOWN_OF_LEVEL: usize = 2;
+pub(crate) const SHOWN_OF_LEVEL: usize = 2;
 /// Maximum number of half messages drawn.
 const SHOWN_HALVES: u32 = 5;
 /// Maximum number of dead letters drawn.
-pub const SHOWN_DEAD: i64 = 8;
+pub(crate) const SHOWN_DEAD: i64 = 8;
 
 /// Whether the run uses delays at any time: a delayed message, a custom level table or a concurrent
 /// listener's retries. Determined in advance so that the layout does not shift.

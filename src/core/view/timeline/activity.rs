@@ -5,7 +5,7 @@ use lockstep_sim::base::ids::Ms;
 use super::Timeline;
 
 /// Width of a histogram bucket in simulation time.
-pub const BUCKET_MS: Ms = 250;
+pub(crate) const BUCKET_MS: Ms = 250;
 
 /// Maximum number of buckets (6 hours). Later calls are counted in the last one.
 const MAX_BUCKETS: usize = 86_400;

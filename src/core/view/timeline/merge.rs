@@ -85,12 +85,12 @@ pub(super) struct Merger<'a> {
 }
 
 impl<'a> Merger<'a> {
-    pub fn new(wide_ms: Ms, near_ms: Ms, series: &'a dyn Fn(MsgId) -> u16) -> Self {
+    pub(crate) fn new(wide_ms: Ms, near_ms: Ms, series: &'a dyn Fn(MsgId) -> u16) -> Self {
         let open = [None; super::MAX_LANES as usize];
         Self { wide_ms, near_ms, series, bars: Vec::new(), bits: Vec::new(), open }
     }
 
-    pub fn add(&mut self, span: &Span<Bar>, facts: u32) {
+    pub(crate) fn add(&mut self, span: &Span<Bar>, facts: u32) {
         let (from_ms, to_ms) = (span.life.from_ms, span.life.end_ms(facts));
         let Bar { msg, client, attempt, lane, .. } = span.what;
         let shade = Shade::of(&span.what, to_ms);

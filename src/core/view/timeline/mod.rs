@@ -18,11 +18,12 @@ mod window;
 
 pub use gaps::{GapCause, GapView};
 pub use merge::{BarView, Bit, Shade};
-pub use spans::{Life, Span, Spans, OPEN_MS};
+pub(crate) use spans::Spans;
+pub use spans::{Life, Span, OPEN_MS};
 pub use window::{BandView, PauseView, RowView, Window};
 
 /// Maximum number of stacked bars in a row; further ones share the last position.
-pub const MAX_LANES: u8 = 4;
+pub(crate) const MAX_LANES: u8 = 4;
 
 /// The entity that a row shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

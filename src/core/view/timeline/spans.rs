@@ -23,12 +23,12 @@ pub struct Life {
 
 impl Life {
     /// Whether the span starts within the first `facts` facts.
-    pub fn begun(&self, facts: u32) -> bool {
+    pub(crate) fn begun(&self, facts: u32) -> bool {
         self.from_fact < facts
     }
 
     /// Returns the end time as known from the first `facts` facts.
-    pub fn end_ms(&self, facts: u32) -> Ms {
+    pub(crate) fn end_ms(&self, facts: u32) -> Ms {
         if self.to_fact < facts {
             self.to_ms
         } else {
@@ -48,7 +48,7 @@ pub struct Span<T> {
 
 /// Spans sorted by start time.
 #[derive(Clone, Debug)]
-pub struct Spans<T> {
+pub(crate) struct Spans<T> {
     items: Vec<Span<T>>,
     /// Latest end within each block of [`BLOCK`] spans.
     block_ends_ms: Vec<Ms>,
@@ -62,7 +62,7 @@ impl<T> Default for Spans<T> {
 
 impl<T> Spans<T> {
     /// Opens a span and returns its index.
-    pub fn open(&mut self, from_ms: Ms, from_fact: u32, what: T) -> usize {
+    pub(crate) fn open(&mut self, from_ms: Ms, from_fact: u32, what: T) -> usize {
         let index = self.items.len();
         if index.is_multiple_of(BLOCK) {
             self.block_ends_ms.push(OPEN_MS);
@@ -74,7 +74,7 @@ impl<T> Spans<T> {
     }
 
     /// Closes a span.
-    pub fn close(&mut self, index: usize, to_ms: Ms, to_fact: u32) {
+    pub(crate) fn close(&mut self, index: usize, to_ms: Ms, to_fact: u32) {
         let life = &mut self.items[index].life;
         life.to_ms = to_ms;
         life.to_fact = to_fact;
@@ -84,27 +84,22 @@ impl<T> Spans<T> {
     }
 
     /// Returns the payload of a span for modification.
-    pub fn what_mut(&mut self, index: usize) -> &mut T {
+    pub(crate) fn what_mut(&mut self, index: usize) -> &mut T {
         &mut self.items[index].what
     }
 
     /// Returns the span at `index`.
-    pub fn get(&self, index: usize) -> Option<&Span<T>> {
+    pub(crate) fn get(&self, index: usize) -> Option<&Span<T>> {
         self.items.get(index)
     }
 
-    /// Returns the number of spans.
-    pub fn len(&self) -> usize {
-        self.items.len()
-    }
-
     /// Whether there are no spans.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
 
     /// Returns the spans that overlap `from_ms..=to_ms`, sorted by start time.
-    pub fn touching(&self, from_ms: Ms, to_ms: Ms) -> impl Iterator<Item = &Span<T>> {
+    pub(crate) fn touching(&self, from_ms: Ms, to_ms: Ms) -> impl Iterator<Item = &Span<T>> {
         let end = self.items.partition_point(|s| s.life.from_ms <= to_ms);
         self.items[..end]
             .chunks(BLOCK)

@@ -24,7 +24,7 @@ use crate::state::selected_violation::SelectedViolation;
 use crate::state::slice::{Slice, Status, EVENTS_PER_UNIT, SLICE_MS};
 
 /// View state of the second run and cached comparison results.
-pub struct ComparisonState {
+pub(crate) struct ComparisonState {
     /// The comparison target.
     pub against: Against,
     /// Selection in the second run.
@@ -58,7 +58,7 @@ impl ComparisonState {
     ///
     /// # Errors
     /// Returns [`Notice::NoComparison`] if the scenario is invalid.
-    pub fn open(play: &mut Player, against: Against, text: &str) -> Result<Self, Notice> {
+    pub(crate) fn open(play: &mut Player, against: Against, text: &str) -> Result<Self, Notice> {
         let id = match &against {
             Against::Lesson(id) => Rc::clone(id),
             _ => "".into(),
@@ -75,7 +75,7 @@ impl ComparisonState {
     ///
     /// # Errors
     /// Returns a notice if the variant is invalid or changes nothing.
-    pub fn vary(play: &mut Player, variant: Variant) -> Result<Self, Notice> {
+    pub(crate) fn vary(play: &mut Player, variant: Variant) -> Result<Self, Notice> {
         let text = variant.apply(&play.scenario().text).map_err(|_| Notice::NoComparison)?;
         let text = text.ok_or(Notice::NothingToCompare)?;
         Self::open(play, Against::Variant(variant), &text)
@@ -104,13 +104,13 @@ impl ComparisonState {
     }
 
     /// Marks the second run as the newer version.
-    pub fn newer(self) -> Self {
+    pub(crate) fn newer(self) -> Self {
         Self { is_newer: true, ..self }
     }
 
     /// Advances the look-ahead by one time slice. Returns true if this call finished it. A
     /// command injected into either run restarts the look-ahead.
-    pub fn look_ahead(&mut self, play: &Player) -> bool {
+    pub(crate) fn look_ahead(&mut self, play: &Player) -> bool {
         let now = generations(play);
         if self.generations != now {
             (self.compared, self.generations) = compared(play);
@@ -127,7 +127,7 @@ impl ComparisonState {
     }
 
     /// Whether the look-ahead is still running.
-    pub fn looks(&self) -> bool {
+    pub(crate) fn looks(&self) -> bool {
         !self.compared.read().done()
     }
 
@@ -151,7 +151,7 @@ impl ComparisonState {
 
     /// Returns the target that a link needs to reproduce this comparison, or `None` for a previewed
     /// change that has no source form.
-    pub fn linked(&self, play: &Player) -> Option<Against> {
+    pub(crate) fn linked(&self, play: &Player) -> Option<Against> {
         let second = play.second()?;
         let its_own = || Some(Against::Text(second.text()));
         match &self.against {
@@ -168,7 +168,7 @@ impl ComparisonState {
     }
 
     /// Records a selection in one run and returns its counterpart in the other.
-    pub fn select(&mut self, side: Side, subject: Option<Subject>) -> Option<Subject> {
+    pub(crate) fn select(&mut self, side: Side, subject: Option<Subject>) -> Option<Subject> {
         self.focus = subject.map_or(self.focus, |_| side);
         // A selection replaces the violation shown in the panel.
         self.told = None;
@@ -176,7 +176,7 @@ impl ComparisonState {
     }
 
     /// Returns the differences between the runs after the given events (cached).
-    pub fn found(&mut self, events: [u32; 2]) -> Rc<Differences> {
+    pub(crate) fn found(&mut self, events: [u32; 2]) -> Rc<Differences> {
         match &self.found {
             Some((at, found)) if *at == events => Rc::clone(found),
             _ => {
@@ -188,14 +188,14 @@ impl ComparisonState {
     }
 
     /// Returns each run's queues that contain a divergence; empty until the look-ahead finishes.
-    pub fn queues(&mut self) -> [Rc<BTreeSet<MessageQueue>>; 2] {
+    pub(crate) fn queues(&mut self) -> [Rc<BTreeSet<MessageQueue>>; 2] {
         let compared = self.compared.read();
         let found = || Side::BOTH.map(|side| Rc::new(compared.queues(side)));
         self.queues.get_or_insert_with(found).clone()
     }
 
     /// Builds the snapshot that components read. `second` is the second run's frame.
-    pub fn pair(&mut self, found: Rc<Differences>, second: Rc<Frame>) -> ComparisonFrame {
+    pub(crate) fn pair(&mut self, found: Rc<Differences>, second: Rc<Frame>) -> ComparisonFrame {
         let queues = self.queues();
         let compared = self.compared.read();
         ComparisonFrame {

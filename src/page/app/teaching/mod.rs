@@ -60,7 +60,7 @@ pub(super) struct TeachingState {
 }
 
 impl TeachingState {
-    pub fn new(send: Callback<Request>) -> Self {
+    pub(crate) fn new(send: Callback<Request>) -> Self {
         Self {
             shared: Teaching { send, ..Teaching::default() },
             visited: None,

@@ -6,7 +6,7 @@ use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::scene::Rank;
 
 /// Operations on rectangles that the layout needs.
-pub trait Area: Sized {
+pub(crate) trait Area: Sized {
     fn centre(&self) -> Point;
     /// Returns the rectangle without a margin at the sides and at the top and bottom.
     fn inner(&self, x: f64, y: f64) -> Rect;

@@ -81,7 +81,7 @@ pub(crate) enum Report {
 
 impl Job {
     /// Does the work. The last report is [`Report::Done`].
-    pub fn run(&self, report: &mut dyn FnMut(Report)) {
+    pub(crate) fn run(&self, report: &mut dyn FnMut(Report)) {
         let summary = match &self.task {
             Task::Results { until_ms, second } => {
                 results::run(self, *until_ms, second.as_deref(), report)

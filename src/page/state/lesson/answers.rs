@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 /// Answers by question and revealed hint counts by goal. All indices are 0-based.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Answers {
+pub(crate) struct Answers {
     answers: BTreeMap<usize, usize>,
     /// The answers that a slide showed before anybody chose one.
     revealed: BTreeMap<usize, usize>,
@@ -14,17 +14,17 @@ pub struct Answers {
 
 impl Answers {
     /// Returns the option chosen for a question.
-    pub fn answer(&self, ask: usize) -> Option<usize> {
+    pub(crate) fn answer(&self, ask: usize) -> Option<usize> {
         self.answers.get(&ask).copied()
     }
 
     /// Returns the number of revealed hints for a goal.
-    pub fn hints(&self, goal: usize) -> usize {
+    pub(crate) fn hints(&self, goal: usize) -> usize {
         self.hints.get(&goal).copied().unwrap_or(0)
     }
 
     /// Records an answer unless the question already has one.
-    pub fn give(&mut self, ask: usize, option: usize) {
+    pub(crate) fn give(&mut self, ask: usize, option: usize) {
         self.answers.entry(ask).or_insert(option);
     }
 
@@ -47,18 +47,18 @@ impl Answers {
     }
 
     /// Clears the answer to a question.
-    pub fn take_back(&mut self, ask: usize) {
+    pub(crate) fn take_back(&mut self, ask: usize) {
         self.answers.remove(&ask);
         self.revealed.remove(&ask);
     }
 
     /// Reveals the next hint for a goal.
-    pub fn open_hint(&mut self, goal: usize) {
+    pub(crate) fn open_hint(&mut self, goal: usize) {
         *self.hints.entry(goal).or_default() += 1;
     }
 
     /// Parses the output of [`Self::print`], skipping invalid entries.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         let mut given = Self::default();
         for word in text.split_whitespace() {
             let Some((kind, (which, what))) = word
@@ -80,7 +80,7 @@ impl Answers {
 
     /// Serializes the state. `a0=2 h0=1` means option 2 for question 0 and one hint for goal 0.
     /// `r0=2` marks that answer as revealed.
-    pub fn print(&self) -> String {
+    pub(crate) fn print(&self) -> String {
         let words = |kind: char, of: &BTreeMap<usize, usize>| {
             of.iter().map(|(which, what)| format!("{kind}{which}={what} ")).collect::<String>()
         };

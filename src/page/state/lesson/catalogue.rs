@@ -13,7 +13,7 @@ use crate::state::lesson::scenario::Scenario;
 
 /// Metadata from the header of a lesson file.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Lesson {
+pub(crate) struct Lesson {
     /// File name without the extension.
     pub id: &'static str,
     /// Title, English and Chinese.
@@ -32,22 +32,22 @@ pub struct Lesson {
 
 impl Lesson {
     /// Returns the localized title.
-    pub fn title(&self, locale: Locale) -> &'static str {
+    pub(crate) fn title(&self, locale: Locale) -> &'static str {
         locale.pick(self.title.0, self.title.1)
     }
 
     /// Returns the localized question.
-    pub fn question(&self, locale: Locale) -> &'static str {
+    pub(crate) fn question(&self, locale: Locale) -> &'static str {
         locale.pick(self.question.0, self.question.1)
     }
 
     /// Whether this is the repaired version of the lesson with the same number.
-    pub fn is_repaired(&self) -> bool {
+    pub(crate) fn is_repaired(&self) -> bool {
         self.id.ends_with("-repaired")
     }
 
     /// Returns the localized summary.
-    pub fn about(&self, locale: Locale) -> &'static str {
+    pub(crate) fn about(&self, locale: Locale) -> &'static str {
         locale.pick(self.about.0, self.about.1)
     }
 }
@@ -55,7 +55,7 @@ impl Lesson {
 /// All lessons, sorted by their ids. An id begins with the numbers of its chapter and of the
 /// lesson in it: `05-1-poison-message`. A repaired version has the number of its lesson. The ids of
 /// the core course have `core` in place of a chapter: `core-07-consumer-crash`.
-pub const LESSONS: &[Lesson] = include!("generated/lessons.in");
+pub(crate) const LESSONS: &[Lesson] = include!("generated/lessons.in");
 
 /// The lessons that positions refer to. In a split page they lack their summaries, which only the
 /// search reads, so that those stay out of the first download.
@@ -80,7 +80,7 @@ pub(crate) const FIRST_CORE_LESSON: &str = "core-01-why-order-matters";
 
 /// A lesson's position in the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct LessonPosition {
+pub(crate) struct LessonPosition {
     /// Its chapter; [`Chapter::More`] in the core course and after chapter 10.
     pub chapter: Chapter,
     /// Number of the chapter; 0 in the core course.
@@ -97,18 +97,18 @@ pub struct LessonPosition {
 
 impl LessonPosition {
     /// Looks up a lesson by id; `None` for a custom scenario.
-    pub fn of(id: &str) -> Option<Self> {
+    pub(crate) fn of(id: &str) -> Option<Self> {
         let at = INDEX.iter().position(|lesson| lesson.id == id)?;
         positions().get(at).copied()
     }
 
     /// Looks up the lesson that a scenario is, or is an edit of.
-    pub fn of_scenario(scenario: &Scenario) -> Option<Self> {
+    pub(crate) fn of_scenario(scenario: &Scenario) -> Option<Self> {
         scenario.lesson_id().and_then(Self::of)
     }
 
     /// Formats the lesson number: `5.1` in the library, `C7` in the core course.
-    pub fn number_text(&self) -> String {
+    pub(crate) fn number_text(&self) -> String {
         match self.is_core() {
             true => format!("C{}", self.number),
             false => format!("{}.{}", self.chapter_number, self.number),
@@ -163,7 +163,7 @@ fn positions() -> &'static [LessonPosition] {
 
 /// Returns the lessons of the library in order, except repaired versions, which their lessons link
 /// to.
-pub fn all() -> impl Iterator<Item = LessonPosition> {
+pub(crate) fn all() -> impl Iterator<Item = LessonPosition> {
     positions().iter().filter(|place| !place.is_core() && !place.lesson.is_repaired()).copied()
 }
 
@@ -178,14 +178,14 @@ pub(crate) fn listed() -> impl Iterator<Item = LessonPosition> {
 }
 
 /// Returns the id of the lesson that has the given English title, or had it in a release.
-pub fn titled(title: &str) -> Option<&'static str> {
+pub(crate) fn titled(title: &str) -> Option<&'static str> {
     let current = || INDEX.iter().find(|lesson| lesson.title.0 == title).map(|lesson| lesson.id);
     released::titled(title).or_else(current)
 }
 
 /// Returns the lesson that follows a lesson or its repaired version; `None` after the last of the
 /// core course and after the last of the library.
-pub fn next_of(id: &str) -> Option<LessonPosition> {
+pub(crate) fn next_of(id: &str) -> Option<LessonPosition> {
     let here = numbers(id);
     let next = listed().skip_while(|place| (place.chapter_number, place.number) != here).nth(1);
     next.filter(|next| next.is_core() == (here.0 == CORE))

@@ -11,11 +11,11 @@ use lockstep_sim::session::Session;
 use crate::state::lesson::scenario::Scenario;
 
 /// Position in a lesson: run number, beat index and index of the open question.
-pub type Place = (u32, Option<usize>, Option<usize>);
+pub(crate) type Place = (u32, Option<usize>, Option<usize>);
 
 /// Tracker of the lesson position that decides which consumer group to show.
 #[derive(Debug, Default)]
-pub struct Follower {
+pub(crate) struct Follower {
     at: Place,
     /// Whether the user chose a group since the last beat.
     own: bool,
@@ -23,17 +23,17 @@ pub struct Follower {
 
 impl Follower {
     /// Records that the user chose a group.
-    pub fn chosen(&mut self) {
+    pub(crate) fn chosen(&mut self) {
         self.own = true;
     }
 
     /// Whether the run or the beat has changed since the last update.
-    pub fn moves(&self, (run, beat, _): Place) -> bool {
+    pub(crate) fn moves(&self, (run, beat, _): Place) -> bool {
         (self.at.0, self.at.1) != (run, beat)
     }
 
     /// Updates the position and returns the group to switch to, or `None` to keep `shown`.
-    pub fn follow(
+    pub(crate) fn follow(
         &mut self,
         place: Place,
         scenario: &Scenario,

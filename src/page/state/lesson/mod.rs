@@ -1,15 +1,15 @@
 //! Lessons: the catalogue, the running scenario, and the learner's answers and progress.
 
 pub(crate) mod action;
-pub mod answers;
-pub mod catalogue;
+pub(crate) mod answers;
+pub(crate) mod catalogue;
 pub(crate) mod choices;
-pub mod divergence;
+pub(crate) mod divergence;
 pub(crate) mod draft_keys;
 pub(crate) mod focus;
 pub(crate) mod follower;
-pub mod progress;
-pub mod question;
+pub(crate) mod progress;
+pub(crate) mod question;
 #[cfg(test)]
 mod question_tests;
 pub(crate) mod recorded;
@@ -17,7 +17,7 @@ mod released;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod results;
 pub(crate) mod resume;
-pub mod scenario;
+pub(crate) mod scenario;
 pub(crate) mod scenes;
 pub(crate) mod search;
 pub(crate) mod slider;

@@ -26,7 +26,7 @@ pub(super) fn export(_key: &str, _value: &str) -> File {
 
 /// Completion status of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Mark {
+pub(crate) enum Mark {
     /// At least one beat was seen.
     Begun,
     /// All questions are answered, and the last beat or the takeaway was seen.
@@ -35,16 +35,16 @@ pub enum Mark {
 
 /// Completion status by lesson id.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Progress(BTreeMap<String, Mark>);
+pub(crate) struct Progress(BTreeMap<String, Mark>);
 
 impl Progress {
     /// Loads the progress.
-    pub fn load() -> Self {
+    pub(crate) fn load() -> Self {
         Self::parse(&storage::read(Area::Shared, PROGRESS).unwrap_or_default())
     }
 
     /// Returns a lesson's status; `None` if it was never started.
-    pub fn of(&self, id: &str) -> Option<Mark> {
+    pub(crate) fn of(&self, id: &str) -> Option<Mark> {
         self.0.get(id).copied()
     }
 
@@ -58,7 +58,7 @@ impl Progress {
     }
 
     /// Persists a status. A completed lesson stays completed.
-    pub fn remember(id: &str, mark: Mark) {
+    pub(crate) fn remember(id: &str, mark: Mark) {
         let mut progress = Self::load();
         if progress.raise(id, mark) {
             // Merely opening a lesson is no reason for a warning.

@@ -8,20 +8,20 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
 /// Returns the index of the beat that reveals the answer: the first at or after the question.
-pub fn told_by(program: &Program, ask: usize) -> Option<usize> {
+pub(crate) fn told_by(program: &Program, ask: usize) -> Option<usize> {
     let asked_ms = program.asks.get(ask)?.at_ms;
     program.beats.iter().position(|beat| beat.at_ms >= asked_ms)
 }
 
 /// Returns the time at which the answer is decided, in ms: that of the revealing beat.
-pub fn decided_ms(program: &Program, ask: usize) -> Option<Ms> {
+pub(crate) fn decided_ms(program: &Program, ask: usize) -> Option<Ms> {
     let beat = told_by(program, ask).and_then(|beat| program.beats.get(beat));
     beat.map(|beat| beat.at_ms).or_else(|| program.asks.get(ask).map(|ask| ask.at_ms))
 }
 
 /// Usefulness of a subject's current state for explaining the answer to a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Relevance {
+pub(crate) enum Relevance {
     /// The message is blocked by a specific cause.
     Held,
     /// The message is being consumed or is done, which explains little.
@@ -31,7 +31,7 @@ pub enum Relevance {
 }
 
 /// Classifies the subject's current state. `shown` is the consumer group on the stage.
-pub fn tells(run: &Run<'_>, subject: Option<Subject>, shown: GroupId) -> Relevance {
+pub(crate) fn tells(run: &Run<'_>, subject: Option<Subject>, shown: GroupId) -> Relevance {
     let Some(Subject::Message(msg)) = subject else { return Relevance::Other };
     match reason(run, msg, Some(shown)) {
         Reason::Behind { .. }
@@ -49,7 +49,12 @@ pub fn tells(run: &Run<'_>, subject: Option<Subject>, shown: GroupId) -> Relevan
 /// Returns the entity that a question is about, given a session at the time of the answer. Searches
 /// the correct choice, the revealing beat's heading, the question and the rest of the beat, in that
 /// order. Queue names refer to the topic of `shown`, the consumer group on the stage.
-pub fn about(program: &Program, ask: usize, session: &Session, shown: GroupId) -> Option<Subject> {
+pub(crate) fn about(
+    program: &Program,
+    ask: usize,
+    session: &Session,
+    shown: GroupId,
+) -> Option<Subject> {
     let question = program.asks.get(ask)?;
     let right = question.choices.iter().find(|choice| choice.right);
     let right = right.map_or("", |choice| choice.text.get(Lang::En));

@@ -13,13 +13,13 @@ use crate::state::lesson::released::is_released;
 
 /// Id of the lesson that is open until a link's scenario has loaded, and if that fails. Its source
 /// is embedded.
-pub const FIRST: &str = "05-1-poison-message";
+pub(crate) const FIRST: &str = "05-1-poison-message";
 
 /// The source of [`FIRST`].
-pub const FIRST_TEXT: &str = include_str!("../../../../www/lessons/05-1-poison-message.scn");
+pub(crate) const FIRST_TEXT: &str = include_str!("../../../../www/lessons/05-1-poison-message.scn");
 
 /// A successfully parsed scenario.
-pub struct Scenario {
+pub(crate) struct Scenario {
     /// File name without the extension; empty for a custom scenario.
     pub id: Rc<str>,
     /// The source text.
@@ -40,7 +40,7 @@ pub struct Scenario {
 
 /// The original of an edited lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Changed {
+pub(crate) struct Changed {
     /// The lesson id.
     pub id: Rc<str>,
     /// The original source; `None` if the edit came from a link without it.
@@ -68,7 +68,7 @@ impl Scenario {
     ///
     /// # Errors
     /// Returns all diagnostics, in line order.
-    pub fn read(id: &str, text: &str) -> Result<Self, Vec<Diagnostic>> {
+    pub(crate) fn read(id: &str, text: &str) -> Result<Self, Vec<Diagnostic>> {
         let program = lockstep_scenario::load(text)?;
         Ok(Self {
             id: id.into(),
@@ -83,12 +83,12 @@ impl Scenario {
     }
 
     /// Returns the advice and code that apply the lesson.
-    pub fn annotations(&self) -> &Annotations {
+    pub(crate) fn annotations(&self) -> &Annotations {
         &self.program.annotations
     }
 
     /// Returns the words and parts that the scenario declares for its diagram.
-    pub fn presentation(&self) -> &Presentation {
+    pub(crate) fn presentation(&self) -> &Presentation {
         &self.program.presentation
     }
 
@@ -124,7 +124,7 @@ impl Scenario {
 
     /// Returns the declared focus of the question `ask` or, if there is no question, of the step
     /// `beat`. Both are indices.
-    pub fn focus(&self, beat: Option<usize>, ask: Option<usize>) -> Option<&Focus> {
+    pub(crate) fn focus(&self, beat: Option<usize>, ask: Option<usize>) -> Option<&Focus> {
         let line = match ask {
             Some(ask) => self.program.asks.get(ask)?.line,
             None => self.program.beats.get(beat?)?.line,
@@ -140,7 +140,7 @@ impl Scenario {
     ///
     /// # Errors
     /// See [`Self::read`].
-    pub fn of_own(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
+    pub(crate) fn of_own(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
         let own = Self { previous_lesson: open.last_lesson(), ..Self::read("", text)? };
         let Some(id) = titled(own.program.title.get(Lang::En)) else { return Ok(own) };
         let lesson =
@@ -158,28 +158,28 @@ impl Scenario {
     ///
     /// # Errors
     /// See [`Self::read`].
-    pub fn of_link(text: &str, id: &str, lesson: &str) -> Result<Self, Vec<Diagnostic>> {
+    pub(crate) fn of_link(text: &str, id: &str, lesson: &str) -> Result<Self, Vec<Diagnostic>> {
         Ok(Self { from_link: true, ..Self::of_own(text, &Self::read(id, lesson)?)? })
     }
 
     /// Prepares the search for the divergence from the original, if this is an edit of a known
     /// lesson source. Pass its result to [`Self::set_divergence_ms`].
-    pub fn divergence_search(&self) -> Option<DivergenceSearch> {
+    pub(crate) fn divergence_search(&self) -> Option<DivergenceSearch> {
         DivergenceSearch::new(self.changed.as_ref()?.text.as_ref()?, &self.program)
     }
 
     /// Stores the result of the divergence search. The first result stays.
-    pub fn set_divergence_ms(&self, divergence_ms: Option<Ms>) {
+    pub(crate) fn set_divergence_ms(&self, divergence_ms: Option<Ms>) {
         self.found_divergence_ms.get_or_init(|| divergence_ms);
     }
 
     /// Returns the time at which this edit diverges from its lesson, in ms.
-    pub fn divergence_ms(&self) -> Option<Ms> {
+    pub(crate) fn divergence_ms(&self) -> Option<Ms> {
         self.found_divergence_ms.get().copied().unwrap_or(self.changed.as_ref()?.parts_ms)
     }
 
     /// Returns the id of the lesson that `text` is an edit of, unless that is the last open lesson.
-    pub fn lesson_behind(&self, text: &str) -> Option<&'static str> {
+    pub(crate) fn lesson_behind(&self, text: &str) -> Option<&'static str> {
         let title = lockstep_scenario::load(text).ok()?.title;
         let known = self.last_lesson().map(|(id, _)| id);
         titled(title.get(Lang::En)).filter(|id| known.as_deref() != Some(id))
@@ -193,13 +193,13 @@ impl Scenario {
 
     /// Whether this continues the previously open lesson, rerun from the editor with or without
     /// changes. Answered questions and seen text are then not presented again.
-    pub fn goes_on(&self) -> bool {
+    pub(crate) fn goes_on(&self) -> bool {
         let goes_on = |(id, _): &(Rc<str>, Rc<str>)| Some(&**id) == self.lesson_id();
         !self.from_link && self.previous_lesson.as_ref().is_some_and(goes_on)
     }
 
     /// Returns the id of the lesson that this is, or is an edit of.
-    pub fn lesson_id(&self) -> Option<&str> {
+    pub(crate) fn lesson_id(&self) -> Option<&str> {
         match &self.changed {
             Some(changed) => Some(&changed.id),
             None => Some(&*self.id).filter(|id| !id.is_empty()),
@@ -207,7 +207,7 @@ impl Scenario {
     }
 
     /// Returns the unedited source of that lesson, if known.
-    pub fn lesson_text(&self) -> Option<Rc<str>> {
+    pub(crate) fn lesson_text(&self) -> Option<Rc<str>> {
         match &self.changed {
             Some(changed) => changed.text.clone(),
             None => Some(Rc::clone(&self.text)),
@@ -215,17 +215,17 @@ impl Scenario {
     }
 
     /// Whether the lesson text for `at_ms` is outdated, because this run has diverged by then.
-    pub fn told_before(&self, at_ms: Ms) -> bool {
+    pub(crate) fn told_before(&self, at_ms: Ms) -> bool {
         self.divergence_ms().is_some_and(|parts_ms| at_ms >= parts_ms)
     }
 
     /// Returns the localized title.
-    pub fn title(&self, locale: Locale) -> &str {
+    pub(crate) fn title(&self, locale: Locale) -> &str {
         self.program.title.get(lang(locale))
     }
 
     /// Returns the index of the beat that is current at `now_ms`.
-    pub fn beat_at(&self, now_ms: Ms) -> Option<usize> {
+    pub(crate) fn beat_at(&self, now_ms: Ms) -> Option<usize> {
         self.program.beats.iter().take_while(|beat| beat.at_ms <= now_ms).count().checked_sub(1)
     }
 }
@@ -262,12 +262,12 @@ const NARRATIVE_KEYWORDS: [&str; 27] = [
 ];
 
 /// Whether a source line is narrative, as opposed to a command or an expectation.
-pub fn is_told(line: &str) -> bool {
+pub(crate) fn is_told(line: &str) -> bool {
     line.split_whitespace().next().is_some_and(|word| NARRATIVE_KEYWORDS.contains(&word))
 }
 
 /// Maps a UI locale to the language of scenario texts.
-pub fn lang(locale: Locale) -> Lang {
+pub(crate) fn lang(locale: Locale) -> Lang {
     locale.pick(Lang::En, Lang::Zh)
 }
 

@@ -13,7 +13,7 @@ const MAX_SEARCH_EVENTS: usize = 1_000_000;
 
 /// The position that one run has to reach.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
+pub(crate) enum Target {
     /// The last event at or before this time.
     Time(Ms),
     /// This event, or the last one if the run ends earlier.
@@ -81,7 +81,7 @@ struct Search {
 
 /// A seek in one run or in both. The default has nothing to do.
 #[derive(Clone, Debug, Default)]
-pub struct Seek {
+pub(crate) struct Seek {
     legs: [Option<Leg>; 2],
     /// The run to whose position the other one moves afterwards.
     leader: Option<Side>,
@@ -90,37 +90,37 @@ pub struct Seek {
 
 impl Seek {
     /// Moves both runs to a time, like [`Runs::seek_time`].
-    pub fn to_time(at_ms: Ms) -> Self {
+    pub(crate) fn to_time(at_ms: Ms) -> Self {
         let leg = Leg { target: Target::Time(at_ms), from: None };
         Self { legs: [Some(leg); 2], ..Self::default() }
     }
 
     /// Moves one run to an event and the other to the same point, like [`Runs::seek_event`].
-    pub fn to_event(side: Side, event: u32) -> Self {
+    pub(crate) fn to_event(side: Side, event: u32) -> Self {
         Self { leader: Some(side), ..Self::of_run(side, Target::Event(event)) }
     }
 
     /// Moves one run and leaves the other where it is.
-    pub fn of_run(side: Side, target: Target) -> Self {
+    pub(crate) fn of_run(side: Side, target: Target) -> Self {
         let mut seek = Self::default();
         seek.legs[side.index()] = Some(Leg { target, from: None });
         seek
     }
 
     /// Runs forward from the present until an event records a wanted fact, at most to `end_ms`.
-    pub fn to_fact(runs: &Runs<'_>, wanted: fn(&Fact) -> bool, end_ms: Ms) -> Self {
+    pub(crate) fn to_fact(runs: &Runs<'_>, wanted: fn(&Fact) -> bool, end_ms: Ms) -> Self {
         let leg = Leg { target: Target::Time(end_ms), from: Some(runs.now_ms()) };
         let search = Search { wanted, events_left: MAX_SEARCH_EVENTS };
         Self { legs: [Some(leg); 2], leader: None, search: Some(search) }
     }
 
     /// Whether the runs are at their targets.
-    pub fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         self.legs.iter().all(Option::is_none) && self.leader.is_none()
     }
 
     /// Does one unit of work: at most [`EVENTS_PER_UNIT`] events and one snapshot per run.
-    pub fn advance(&mut self, runs: &mut Runs<'_>) -> Status {
+    pub(crate) fn advance(&mut self, runs: &mut Runs<'_>) -> Status {
         let mut events = 0;
         while !self.is_done() {
             self.update_legs(runs);
@@ -187,13 +187,13 @@ impl Seek {
     /// Returns the time at which a cancelled seek comes to rest: the nearest one that both runs
     /// reach by finishing their current millisecond or by going back. A link to this time shows the
     /// same position.
-    pub fn resting_ms(&self, runs: &Runs<'_>) -> Ms {
+    pub(crate) fn resting_ms(&self, runs: &Runs<'_>) -> Ms {
         let next = self.next(runs).and_then(|(side, next_ms)| Some((runs.run(side)?, next_ms)));
         next.map_or(runs.now_ms(), |(run, next_ms)| run.world().now_ms().max(next_ms - 1))
     }
 
     /// Returns the progress of the run that is furthest from its target.
-    pub fn percent(&self, runs: &Runs<'_>) -> u8 {
+    pub(crate) fn percent(&self, runs: &Runs<'_>) -> u8 {
         let of = |side: Side| {
             let leg = self.legs[side.index()]?;
             let (at, to) = leg.target.measure(runs.run(side)?);

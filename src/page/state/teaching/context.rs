@@ -18,7 +18,7 @@ use crate::state::playground::Challenge;
 
 /// A request to the app.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Request {
+pub(crate) enum Request {
     Next,
     Previous,
     /// Goes to a slide of the open lesson, by index.
@@ -66,7 +66,7 @@ pub enum Request {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Purpose {
+pub(crate) enum Purpose {
     /// Presents from the item with this index on.
     Present(usize),
     /// Opens the item with this index for a learner.
@@ -79,7 +79,7 @@ pub enum Purpose {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Dialog {
+pub(crate) enum Dialog {
     /// The tracks, optionally with one from a link or the error in that link.
     Tracks(Option<Result<Track, String>>),
     /// A participant's list, or the error in its address; `None` while it is being downloaded.
@@ -113,7 +113,7 @@ pub(crate) type Diagrams = BTreeMap<(usize, Ms), Drawing>;
 
 /// The open handout.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Handout {
+pub(crate) struct Handout {
     pub course: Rc<Course>,
     /// `None` until they are drawn.
     pub diagrams: Option<Rc<Diagrams>>,
@@ -121,7 +121,7 @@ pub struct Handout {
 
 /// The context value.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Teaching {
+pub(crate) struct Teaching {
     /// Set in presentation mode and while the notes window is open.
     pub position: Option<Rc<Position>>,
     /// The track that is being presented or studied, and the index of its current item.
@@ -141,7 +141,7 @@ pub struct Teaching {
 
 impl Teaching {
     /// Returns an event handler that sends `request`.
-    pub fn on<E: 'static>(&self, request: Request) -> Callback<E> {
+    pub(crate) fn on<E: 'static>(&self, request: Request) -> Callback<E> {
         self.send.reform(move |_| request.clone())
     }
 }

@@ -9,7 +9,7 @@ use super::track::{Item, Track};
 use crate::state::lesson::scenario::Scenario;
 
 #[derive(Debug, PartialEq)]
-pub struct Course {
+pub(crate) struct Course {
     pub track: Track,
     /// The scenario of each item that is a lesson.
     scenarios: Vec<Option<Rc<Scenario>>>,
@@ -43,17 +43,17 @@ impl Course {
         Ending { fix: self.fix(index).is_some(), ..ending }
     }
 
-    pub fn scenario(&self, index: usize) -> Option<&Rc<Scenario>> {
+    pub(crate) fn scenario(&self, index: usize) -> Option<&Rc<Scenario>> {
         self.scenarios.get(index)?.as_ref()
     }
 
     /// Returns the item at `index` if it is the open scenario.
-    pub fn item_of(&self, index: usize, open: &Scenario) -> Option<&Item> {
+    pub(crate) fn item_of(&self, index: usize, open: &Scenario) -> Option<&Item> {
         self.track.items.get(index).filter(|item| item.content.is(open) || self.is_fix(index, open))
     }
 
     /// Returns the index of the item that is the open scenario, preferring `current`.
-    pub fn find(&self, current: usize, open: &Scenario) -> Option<usize> {
+    pub(crate) fn find(&self, current: usize, open: &Scenario) -> Option<usize> {
         let mut indices = std::iter::once(current).chain(0..self.track.items.len());
         indices.find(|index| self.item_of(*index, open).is_some())
     }

@@ -10,21 +10,21 @@ use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{self, LessonPosition, INDEX};
 
 /// The version of progress files, and the first version of track files.
-pub const VERSION: u32 = 1;
+pub(crate) const VERSION: u32 = 1;
 
 /// The characters that start a comment.
 pub(crate) const COMMENT: [char; 2] = ['#', '＃'];
 
 /// An error in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FormatError {
+pub(crate) struct FormatError {
     /// Line, from 1.
     pub line: usize,
     pub kind: ErrorKind,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ErrorKind {
+pub(crate) enum ErrorKind {
     /// The file does not begin with this keyword and a version.
     MissingHeader(&'static str),
     NewerVersion(u32),
@@ -58,7 +58,7 @@ pub enum ErrorKind {
 
 impl FormatError {
     /// Describes the error with its position and a remedy.
-    pub fn message(&self, locale: Locale) -> String {
+    pub(crate) fn message(&self, locale: Locale) -> String {
         let text = FileText(locale);
         let what = match &self.kind {
             ErrorKind::MissingHeader(keyword) => {
@@ -103,7 +103,7 @@ pub(crate) fn shortened(word: &str) -> String {
 
 /// A line that is not blank.
 #[derive(Clone, Copy, Debug)]
-pub struct Line<'a> {
+pub(crate) struct Line<'a> {
     /// Line number, from 1.
     pub number: usize,
     /// The text without its indentation.
@@ -111,17 +111,17 @@ pub struct Line<'a> {
 }
 
 impl Line<'_> {
-    pub fn error(self, kind: ErrorKind) -> FormatError {
+    pub(crate) fn error(self, kind: ErrorKind) -> FormatError {
         FormatError { line: self.number, kind }
     }
 
-    pub fn is_comment(self) -> bool {
+    pub(crate) fn is_comment(self) -> bool {
         self.text.starts_with(COMMENT)
     }
 }
 
 /// Splits a text at LF, CRLF and CR.
-pub fn split_lines(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn split_lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().flat_map(|line| line.split('\r'))
 }
 
@@ -155,7 +155,7 @@ pub(crate) fn read<T>(
 }
 
 /// Returns the lines that are neither blank nor a Markdown code fence.
-pub fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
+pub(crate) fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
     split_lines(text)
         .enumerate()
         .map(|(index, text)| Line { number: index + 1, text: text.trim_start_matches(is_blank) })
@@ -180,12 +180,12 @@ pub(crate) fn first_word(text: &str) -> (String, &str) {
 }
 
 /// Splits a statement's arguments from a comment after them.
-pub fn split_comment(text: &str) -> (&str, Option<&str>) {
+pub(crate) fn split_comment(text: &str) -> (&str, Option<&str>) {
     text.find(COMMENT).map_or((text, None), |at| (text[..at].trim_end(), Some(&text[at..])))
 }
 
 /// Parses a whole number in any spelling.
-pub fn whole_number(word: &str) -> Option<u32> {
+pub(crate) fn whole_number(word: &str) -> Option<u32> {
     Some(canonical(word)).filter(|digits| !digits.starts_with('+'))?.parse().ok()
 }
 
@@ -198,7 +198,7 @@ pub(crate) fn find_lesson(name: &str) -> Option<LessonPosition> {
 
 /// Checks that the first statement of a text is `keyword` with a version up to `newest`, and
 /// returns its line number.
-pub fn header(text: &str, keyword: &'static str, newest: u32) -> Result<usize, FormatError> {
+pub(crate) fn header(text: &str, keyword: &'static str, newest: u32) -> Result<usize, FormatError> {
     let line = lines(text).find(|line| !line.is_comment()).unwrap_or(Line { number: 1, text: "" });
     let (word, rest) = first_word(line.text);
     match whole_number(split_comment(rest).0).filter(|_| word == keyword) {

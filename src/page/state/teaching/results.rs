@@ -13,14 +13,14 @@ use crate::i18n::Locale;
 const KEYWORDS: &[&str] = &["lesson", "answer"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Status {
+pub(crate) enum Status {
     Started,
     Completed,
 }
 
 /// The result of a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub(crate) enum Outcome {
     Wrong,
     /// Answered both incorrectly and correctly.
     Retried,
@@ -34,7 +34,7 @@ const OUTCOMES: [(Outcome, &str); 3] =
     [(Outcome::Wrong, "wrong"), (Outcome::Retried, "retried"), (Outcome::Correct, "correct")];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LessonResult {
+pub(crate) struct LessonResult {
     pub status: Status,
     /// Outcomes by question number, from 1.
     pub answers: BTreeMap<u32, Outcome>,
@@ -42,11 +42,11 @@ pub struct LessonResult {
 
 /// Results by lesson id. Ids that this version does not know are kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Results(BTreeMap<String, LessonResult>);
+pub(crate) struct Results(BTreeMap<String, LessonResult>);
 
 /// Totals over some lessons.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Summary {
+pub(crate) struct Summary {
     pub lessons: usize,
     pub completed: usize,
     pub answered: usize,
@@ -55,16 +55,16 @@ pub struct Summary {
 }
 
 impl Results {
-    pub fn of(&self, id: &str) -> Option<&LessonResult> {
+    pub(crate) fn of(&self, id: &str) -> Option<&LessonResult> {
         self.0.get(id)
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = (&str, &LessonResult)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&str, &LessonResult)> {
         self.0.iter().map(|(id, result)| (id.as_str(), result))
     }
 
     /// Records a lesson's status. A completed lesson stays completed.
-    pub fn reach(&mut self, id: &str, status: Status) -> &mut LessonResult {
+    pub(crate) fn reach(&mut self, id: &str, status: Status) -> &mut LessonResult {
         let new = LessonResult { status, answers: BTreeMap::new() };
         let result = self.0.entry(id.to_owned()).or_insert(new);
         result.status = result.status.max(status);
@@ -72,7 +72,7 @@ impl Results {
     }
 
     /// Records an attempt at a question. Attempts after a correct one do not count.
-    pub fn answer(&mut self, id: &str, question: u32, is_correct: bool) {
+    pub(crate) fn answer(&mut self, id: &str, question: u32, is_correct: bool) {
         let known = self.of(id).and_then(|result| result.answers.get(&question));
         if known.is_none_or(|known| *known == Outcome::Wrong) {
             self.combine(id, question, if is_correct { Outcome::Correct } else { Outcome::Wrong });
@@ -87,7 +87,7 @@ impl Results {
     }
 
     /// Adds other results to these. The order and repetition of merges make no difference.
-    pub fn merge(&mut self, other: &Self) {
+    pub(crate) fn merge(&mut self, other: &Self) {
         for (id, result) in other.iter() {
             self.reach(id, result.status);
             for (question, outcome) in &result.answers {
@@ -96,7 +96,7 @@ impl Results {
         }
     }
 
-    pub fn summary(&self, ids: &[String]) -> Summary {
+    pub(crate) fn summary(&self, ids: &[String]) -> Summary {
         let mut summary = Summary { lessons: ids.len(), ..Summary::default() };
         for result in ids.iter().filter_map(|id| self.of(id)) {
             summary.completed += usize::from(result.status == Status::Completed);
@@ -107,7 +107,7 @@ impl Results {
     }
 
     /// Returns the progress file.
-    pub fn print(&self) -> String {
+    pub(crate) fn print(&self) -> String {
         let mut text = format!("progress {VERSION}\n");
         for (id, result) in self.iter() {
             text += &format!("lesson {id} {}\n", word_of(&STATUSES, result.status));
@@ -122,7 +122,7 @@ impl Results {
     ///
     /// # Errors
     /// Returns the first error.
-    pub fn parse(text: &str) -> Result<Self, FormatError> {
+    pub(crate) fn parse(text: &str) -> Result<Self, FormatError> {
         read(text, Self::parse_lines)
     }
 

@@ -11,7 +11,7 @@ use crate::state::lesson::question::decided_ms;
 
 /// What a slide shows. Numbers are indices into the lesson's steps, questions or goals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum SlideKind {
+pub(crate) enum SlideKind {
     /// The start of the run.
     Intro,
     Step(usize),
@@ -56,13 +56,13 @@ impl SlideKind {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Slide {
+pub(crate) struct Slide {
     pub kind: SlideKind,
     pub at_ms: Ms,
 }
 
 /// Returns the slides in order; there is at least one. Questions are left out unless `asks` is set.
-pub fn slides(program: &Program, asks: bool) -> Vec<Slide> {
+pub(crate) fn slides(program: &Program, asks: bool) -> Vec<Slide> {
     slides_with(program, asks, Ending::USUAL)
 }
 
@@ -100,7 +100,12 @@ pub(crate) fn slides_with(program: &Program, asks: bool, ending: Ending) -> Vec<
 
 /// Returns the index of the slide that playback is at or has last passed. Several slides can share
 /// a time; `visited`, the slide that the presenter last moved to, decides between them.
-pub fn locate(slides: &[Slide], now_ms: Ms, given: &Answers, visited: Option<Slide>) -> usize {
+pub(crate) fn locate(
+    slides: &[Slide],
+    now_ms: Ms,
+    given: &Answers,
+    visited: Option<Slide>,
+) -> usize {
     let reached = |slide: &Slide| slide.at_ms <= now_ms && !slide.kind.is_closing();
     let is_open = |slide: &Slide| {
         slide.at_ms == now_ms
@@ -120,7 +125,11 @@ pub fn locate(slides: &[Slide], now_ms: Ms, given: &Answers, visited: Option<Sli
 }
 
 /// Returns the speaker notes of a slide: the track's, then the lesson's own.
-pub fn notes<'a>(kind: SlideKind, program: &'a Program, item: Option<&'a Item>) -> Vec<&'a Text> {
+pub(crate) fn notes<'a>(
+    kind: SlideKind,
+    program: &'a Program,
+    item: Option<&'a Item>,
+) -> Vec<&'a Text> {
     let of_track = |target| item.into_iter().flat_map(move |item| item.notes_for(target));
     match kind {
         SlideKind::Step(index) => {

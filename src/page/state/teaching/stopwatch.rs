@@ -1,18 +1,18 @@
 //! The presenter's timer. Callers pass the wall-clock time, in ms.
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Stopwatch {
+pub(crate) struct Stopwatch {
     /// Time counted up to the last pause.
     counted_ms: f64,
     running_since_ms: Option<f64>,
 }
 
 impl Stopwatch {
-    pub fn started(now_ms: f64) -> Self {
+    pub(crate) fn started(now_ms: f64) -> Self {
         Self { counted_ms: 0.0, running_since_ms: Some(now_ms) }
     }
 
-    pub fn is_running(self) -> bool {
+    pub(crate) fn is_running(self) -> bool {
         self.running_since_ms.is_some()
     }
 
@@ -20,22 +20,22 @@ impl Stopwatch {
         self.counted_ms + self.running_since_ms.map_or(0.0, |since| (now_ms - since).max(0.0))
     }
 
-    pub fn seconds(self, now_ms: f64) -> u32 {
+    pub(crate) fn seconds(self, now_ms: f64) -> u32 {
         (self.elapsed_ms(now_ms) / 1_000.0) as u32
     }
 
     /// Pauses or resumes.
-    pub fn toggled(self, now_ms: f64) -> Self {
+    pub(crate) fn toggled(self, now_ms: f64) -> Self {
         let running_since_ms = (!self.is_running()).then_some(now_ms);
         Self { counted_ms: self.elapsed_ms(now_ms), running_since_ms }
     }
 
-    pub fn print(self) -> String {
+    pub(crate) fn print(self) -> String {
         format!("{} {}", self.counted_ms as i64, self.running_since_ms.map_or(-1, |ms| ms as i64))
     }
 
     /// Parses the output of [`Self::print`].
-    pub fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let (counted, since) = text.split_once(' ')?;
         let (counted, since): (i64, i64) = (counted.parse().ok()?, since.parse().ok()?);
         Some(Self {
@@ -46,7 +46,7 @@ impl Stopwatch {
 }
 
 /// Formats a time as `12:40`, or from one hour on as `1:02:40`.
-pub fn clock(seconds: u32) -> String {
+pub(crate) fn clock(seconds: u32) -> String {
     match seconds / 3_600 {
         0 => format!("{}:{:02}", seconds / 60, seconds % 60),
         hours => format!("{hours}:{:02}:{:02}", seconds / 60 % 60, seconds % 60),

@@ -26,7 +26,7 @@ const MAX_OFFERED: usize = 40;
 
 /// Properties of [`SendForm`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame of the target run.
     pub frame: Rc<Frame>,
     /// The selected entity, used for the form's defaults.
@@ -44,7 +44,7 @@ struct Offered {
 
 /// The send form.
 #[component]
-pub fn SendForm(props: &Props) -> Html {
+pub(crate) fn SendForm(props: &Props) -> Html {
     let Props { frame, about, on } = props;
     let text = DeedText(frame.locale);
     let form = use_node_ref();

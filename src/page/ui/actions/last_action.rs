@@ -20,7 +20,7 @@ const DISPLAY_MS: u32 = 8_000;
 
 /// The last-action notice. Its live region stays mounted so that screen readers announce changes.
 #[component]
-pub fn LastActionNote(props: &Props) -> Html {
+pub(crate) fn LastActionNote(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
     let text = DeedText(frame.locale);
     {

@@ -24,7 +24,7 @@ use crate::ui::select::{Choice as Option_, Select};
 
 /// Properties of [`Menu`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame of the target run.
     pub frame: Rc<Frame>,
     /// The menu to show.
@@ -59,7 +59,7 @@ struct MenuBuilder<'r, 'a> {
 
 /// An action menu.
 #[component]
-pub fn Menu(props: &Props) -> Html {
+pub(crate) fn Menu(props: &Props) -> Html {
     let Props { frame, action_menu, on } = props;
     let text = DeedText(frame.locale);
     let general = !matches!(action_menu.what, MenuKind::To(_));
@@ -252,6 +252,6 @@ impl MenuBuilder<'_, '_> {
 }
 
 /// Formats a command as a scenario statement.
-pub fn line(run: &Run<'_>, at_ms: Ms, command: &Command) -> String {
+pub(crate) fn line(run: &Run<'_>, at_ms: Ms, command: &Command) -> String {
     say_behind(run.journal, at_ms, command)
 }

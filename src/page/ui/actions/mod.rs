@@ -11,14 +11,14 @@ mod selection;
 
 use std::rc::Rc;
 
-pub use last_action::LastActionNote;
+pub(crate) use last_action::LastActionNote;
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 pub(crate) use long_press::use_long_press;
-pub use pointer::{asked, by_key, on_thing, run_of};
+pub(crate) use pointer::{asked, by_key, on_thing, run_of};
 pub(crate) use selection::TargetActions;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -37,7 +37,7 @@ use crate::ui::icon::{icon, Icon};
 
 /// Properties of [`ActionsDialog`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Callback for application messages.
@@ -48,7 +48,7 @@ pub struct Props {
 
 /// The actions dialog.
 #[component]
-pub fn ActionsDialog(props: &Props) -> Html {
+pub(crate) fn ActionsDialog(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
     let dialog = use_dialog(frame.hands.is_some());
     use_focus_fallback(frame.hands.is_some());

@@ -16,7 +16,7 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 
 /// Returns the action target represented by an element or its nearest ancestor.
-pub fn on_thing(element: &Element) -> Option<ActionTarget> {
+pub(crate) fn on_thing(element: &Element) -> Option<ActionTarget> {
     let near = element.closest("[data-subject], [data-machine], [data-msg]").ok()??;
     // A listener call on the timeline represents its message.
     if let Some(msg) = near.get_attribute("data-msg") {
@@ -36,7 +36,7 @@ pub fn on_thing(element: &Element) -> Option<ActionTarget> {
 }
 
 /// Handles a `contextmenu` event by opening the menu of the entity under the pointer.
-pub fn asked(event: &MouseEvent, on: &Callback<Msg>) {
+pub(crate) fn asked(event: &MouseEvent, on: &Callback<Msg>) {
     event.prevent_default();
     let thing = event.target_dyn_into::<Element>().and_then(|element| on_thing(&element));
     if let Some(ActionTarget::Subject(subject)) = thing {
@@ -53,7 +53,7 @@ const OF_SECOND: &str =
     ".pair-run[data-run=\"2\"], .tl-row[data-run=\"2\"], .tl-name[data-run=\"2\"]";
 
 /// Returns the run that an element belongs to.
-pub fn run_of(element: &Element) -> Side {
+pub(crate) fn run_of(element: &Element) -> Side {
     match element.closest(OF_SECOND) {
         Ok(Some(_)) => Side::Second,
         _ => Side::First,
@@ -62,7 +62,7 @@ pub fn run_of(element: &Element) -> Side {
 
 /// Returns the menu to open for the menu key: that of the focused entity in the stage list or
 /// timeline, or else of the selection. `None` leaves the key to the browser.
-pub fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<ActionMenu> {
+pub(crate) fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<ActionMenu> {
     let ours = target.is_none_or(|target| {
         let region = target.closest(".stage-region, .timeline-region");
         target.tag_name() == "BODY" || region.is_ok_and(|e| e.is_some())

@@ -24,7 +24,7 @@ const MAX_OPEN_QUEUES: usize = 12;
 
 /// Properties of [`AccessibleList`].
 #[derive(Clone, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// The frame to render.
     pub frame: Rc<Frame>,
     /// The projection that the diagram draws.
@@ -43,7 +43,7 @@ impl PartialEq for Props {
 /// The stage as a list, visible while it contains the focus. Its rendering is deferred, so that it
 /// delays neither steps nor playback.
 #[component]
-pub fn AccessibleList(props: &Props) -> Html {
+pub(crate) fn AccessibleList(props: &Props) -> Html {
     let late = use_late(props, props.frame.playing);
     late.map(|props| html! { <List ..props /> }).unwrap_or_default()
 }

@@ -38,7 +38,7 @@ const CONTROLS: &str = ".inside-open, select";
 const FONT_FILE: &[u8] = include_bytes!("../../../../www/fonts/inter.woff2");
 
 /// Converter of the stages of one document.
-pub struct Capture {
+pub(crate) struct Capture {
     patterns: BTreeSet<String>,
     font_family: String,
     /// Viewport position of the current part, and the zoom at which it is shown.
@@ -94,7 +94,7 @@ fn part(stage: &Element, selector: &str) -> Option<HtmlElement> {
 
 impl Capture {
     /// Starts a document as wide as `stage`.
-    pub fn begin(stage: &Element) -> Option<(Self, Sheet)> {
+    pub(crate) fn begin(stage: &Element) -> Option<(Self, Sheet)> {
         let (style, canvas) = (Style::of(stage)?, part(stage, ".stage-canvas")?);
         let font_family = style.get("font-family");
         let (background, ink) = (style.get("--stage"), style.get("--ink"));
@@ -111,7 +111,7 @@ impl Capture {
     }
 
     /// Adds a stage's drawing, time chart and lifecycle, including what is scrolled out of view.
-    pub fn stage(&mut self, stage: &Element, sheet: &mut Sheet) {
+    pub(crate) fn stage(&mut self, stage: &Element, sheet: &mut Sheet) {
         for part in
             [".stage-canvas", ".step-chart", ".life-bar"].iter().filter_map(|s| part(stage, s))
         {
@@ -129,7 +129,7 @@ impl Capture {
     }
 
     /// Returns the font and the patterns that the captured shapes use.
-    pub fn defs(mut self) -> Writer {
+    pub(crate) fn defs(mut self) -> Writer {
         let (mut defs, document) =
             (Writer::default(), web_sys::window().and_then(|w| w.document()));
         for id in std::mem::take(&mut self.patterns) {

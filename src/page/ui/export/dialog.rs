@@ -16,13 +16,13 @@ use crate::state::frame::Frame;
 use crate::ui::download::{save, save_blob};
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub frame: Rc<Frame>,
 }
 
 /// The buttons that save the diagram.
 #[component]
-pub fn ExportForm(Props { frame }: &Props) -> Html {
+pub(crate) fn ExportForm(Props { frame }: &Props) -> Html {
     let (text, has_failed) = (ExportText(frame.locale), use_state(|| false));
     let export = |as_png: bool| {
         let (frame, has_failed) = (Rc::clone(frame), has_failed.setter());

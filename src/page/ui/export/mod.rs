@@ -20,6 +20,6 @@ pub(crate) use clip::ClipWriter;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use clip_form::{ClipForm, ClipText};
 #[cfg(target_arch = "wasm32")]
-pub use dialog::ExportForm;
+pub(crate) use dialog::ExportForm;
 #[cfg(target_arch = "wasm32")]
-pub use svg::file_stem;
+pub(crate) use svg::file_stem;

@@ -5,11 +5,11 @@ use crate::diagram::svg::num;
 
 /// A buffer of SVG markup.
 #[derive(Default)]
-pub struct Writer(String);
+pub(super) struct Writer(String);
 
 impl Writer {
     /// Writes an element around the content that `content` writes.
-    pub fn element<N: AsRef<str>>(
+    pub(super) fn element<N: AsRef<str>>(
         &mut self,
         tag: &str,
         attributes: &[(N, String)],
@@ -26,7 +26,7 @@ impl Writer {
         self.0 += &format!("</{tag}>");
     }
 
-    pub fn text(&mut self, text: &str) {
+    pub(super) fn text(&mut self, text: &str) {
         for c in text.chars() {
             match c {
                 '<' => self.0 += "&lt;",
@@ -40,25 +40,25 @@ impl Writer {
         }
     }
 
-    pub fn append(&mut self, other: &Self) {
+    pub(super) fn append(&mut self, other: &Self) {
         self.0 += &other.0;
     }
 
     #[cfg(target_arch = "wasm32")]
-    pub fn into_markup(self) -> String {
+    pub(crate) fn into_markup(self) -> String {
         self.0
     }
 }
 
 /// The colours and font of a document.
-pub struct Theme {
+pub(super) struct Theme {
     pub background: String,
     pub ink: String,
     pub font_family: String,
 }
 
 /// A document whose parts are stacked from top to bottom.
-pub struct Sheet {
+pub(super) struct Sheet {
     pub width: f64,
     pub height: f64,
     theme: Theme,
@@ -69,18 +69,18 @@ pub struct Sheet {
 const MARGIN: f64 = 20.0;
 
 impl Sheet {
-    pub fn new(width: f64, theme: Theme) -> Self {
+    pub(super) fn new(width: f64, theme: Theme) -> Self {
         Self { width, height: 0.0, theme, body: Writer::default() }
     }
 
-    pub fn add(&mut self, part: &Writer, height: f64) {
+    pub(super) fn add(&mut self, part: &Writer, height: f64) {
         let shift = [("transform", format!("translate(0 {})", num(self.height)))];
         self.body.element("g", &shift, |body| body.append(part));
         self.height += height;
     }
 
     /// Adds text, wrapped to the sheet's width.
-    pub fn paragraph(&mut self, text: &str, size_px: f64, weight: u32) {
+    pub(super) fn paragraph(&mut self, text: &str, size_px: f64, weight: u32) {
         self.height += 8.0;
         for line in wrap(text, (self.width - 2.0 * MARGIN) / size_px) {
             self.height += size_px * 1.4;
@@ -96,7 +96,7 @@ impl Sheet {
     }
 
     /// Returns the document. `title` is its accessible name, and `defs` holds its patterns.
-    pub fn finish(&self, title: &str, language: &str, defs: &Writer) -> String {
+    pub(super) fn finish(&self, title: &str, language: &str, defs: &Writer) -> String {
         let (width, height) = (num(self.width.ceil()), num(self.height.ceil()));
         let size = [("width", width.clone()), ("height", height.clone())];
         let root = [
@@ -136,12 +136,12 @@ fn wrap(text: &str, max_em: f64) -> Vec<String> {
 }
 
 /// Returns the id of the pattern that a computed paint value refers to.
-pub fn pattern_id(value: &str) -> Option<&str> {
+pub(super) fn pattern_id(value: &str) -> Option<&str> {
     Some(value.strip_prefix("url(")?.rsplit_once('#')?.1.trim_end_matches(['"', ')']))
 }
 
 /// Rewrites a computed CSS value in SVG 1.1 syntax, which drawing programs also understand.
-pub fn plain_value(value: &str) -> String {
+pub(super) fn plain_value(value: &str) -> String {
     let Some(colour) = value.strip_prefix("color(srgb ") else { return value.replace("px", "") };
     let numbers: Vec<f64> =
         colour.split([' ', '/', ')']).filter_map(|number| number.parse().ok()).collect();
@@ -154,7 +154,7 @@ pub fn plain_value(value: &str) -> String {
 }
 
 /// Returns a file name without its extension: the words of `title`, or `fallback` if it has none.
-pub fn file_stem(title: &str, fallback: &str) -> String {
+pub(crate) fn file_stem(title: &str, fallback: &str) -> String {
     let words = title.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     let stem: String =
         words.collect::<Vec<_>>().join("-").to_lowercase().chars().take(60).collect();

@@ -29,7 +29,7 @@ pub(crate) fn marks(shown: &[(usize, &Choice)]) -> Vec<(char, String)> {
 }
 
 /// Chooses the visible, enabled answer bound to `key`. Returns whether there was one.
-pub fn answer_by_key(key: &str) -> bool {
+pub(crate) fn answer_by_key(key: &str) -> bool {
     let is_key = key.len() == 1 && key.bytes().all(|b| b.is_ascii_alphanumeric());
     let document = web_sys::window().and_then(|window| window.document()).filter(|_| is_key);
     let selector = format!(".option:enabled[data-keys~=\"{}\"]", key.to_ascii_lowercase());

@@ -14,7 +14,7 @@ use crate::ui::icon::{sized, Icon};
 use crate::ui::prose::{breakable, prose};
 
 /// Renders the motivating question, its sources and what to watch for.
-pub fn opening(frame: &Frame, texts: PanelText, reader: &Reader) -> Html {
+pub(crate) fn opening(frame: &Frame, texts: PanelText, reader: &Reader) -> Html {
     let framing = &frame.scenario.program.framing;
     let language = lang(frame.locale);
     let (question, watch) = (framing.question.get(language), framing.watch.get(language));
@@ -61,7 +61,7 @@ pub(crate) fn practice(frame: &Frame, texts: PanelText, shown: bool) -> Html {
 
 /// Renders the follow-up questions (twists), further reading, and links to the repaired or original
 /// version.
-pub fn closing(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
+pub(crate) fn closing(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
     let framing = &frame.scenario.program.framing;
     let language = lang(frame.locale);
     let id = frame.scenario.lesson_id().unwrap_or_default();

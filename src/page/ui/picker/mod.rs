@@ -4,4 +4,4 @@
 mod popover;
 
 #[cfg(target_arch = "wasm32")]
-pub use popover::Picker;
+pub(crate) use popover::Picker;

@@ -23,7 +23,7 @@ use crate::ui::track::PickerLinks;
 
 /// Properties of [`Picker`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Callback for application messages.
@@ -32,7 +32,7 @@ pub struct Props {
 
 /// The scenario picker. Its list is rendered only while it is open.
 #[component]
-pub fn Picker(props: &Props) -> Html {
+pub(crate) fn Picker(props: &Props) -> Html {
     let Props { frame, on } = props;
     let root = use_node_ref();
     use_dismiss(&root, frame.picker_open, on);

@@ -19,7 +19,7 @@ const MIN_SLOTS: i64 = 4;
 
 /// A column.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Column {
+pub(crate) struct Column {
     /// Label below the column.
     pub name: String,
     /// Value.
@@ -30,7 +30,7 @@ pub struct Column {
 
 /// A column chart.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Columns {
+pub(crate) struct Columns {
     /// Width and height in pixels.
     pub size: (u32, u32),
     /// Margins around the plot area.
@@ -44,7 +44,7 @@ pub struct Columns {
 }
 
 /// Renders a column chart as SVG content.
-pub fn columns(chart: &Columns) -> String {
+pub(crate) fn columns(chart: &Columns) -> String {
     let mut out = String::new();
     // The backend is infallible. plotters rejects only an empty area, which has nothing to draw.
     let _ = draw_columns(chart, &mut out);
@@ -118,7 +118,7 @@ fn draw_columns(chart: &Columns, out: &mut String) -> Result<(), DrawingAreaErro
 
 /// One stacked bar. Its parts add up to at most the end of the axis.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Share {
+pub(crate) struct Share {
     /// Label before the bar.
     pub name: String,
     /// Time spent handling, suspended and without an owner, in ms. The remainder is left empty.
@@ -129,7 +129,7 @@ pub struct Share {
 
 /// A chart of stacked horizontal bars.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Shares {
+pub(crate) struct Shares {
     /// Width in pixels; the height follows from the number of rows.
     pub width: u32,
     /// Margins around the plot area.
@@ -145,14 +145,14 @@ const ROW_PX: u32 = 26;
 
 impl Shares {
     /// Width and height in pixels.
-    pub fn size(&self) -> (u32, u32) {
+    pub(crate) fn size(&self) -> (u32, u32) {
         let Margins { top, bottom, .. } = self.margins;
         (self.width, top + bottom + ROW_PX * self.rows.len() as u32)
     }
 }
 
 /// Renders stacked bars as SVG content.
-pub fn shares(chart: &Shares) -> String {
+pub(crate) fn shares(chart: &Shares) -> String {
     let mut out = String::new();
     // Errors are ignored for the same reason as in `columns`.
     let _ = draw_shares(chart, &mut out);

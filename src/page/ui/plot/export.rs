@@ -10,7 +10,7 @@ const STYLE: &str = include_str!("../../../../www/styles/plot.css");
 
 /// CSS variables that an exported SVG needs. The file has no theme, so their current values are
 /// inlined.
-pub const VARIABLES: [&str; 39] = [
+pub(super) const VARIABLES: [&str; 39] = [
     "--family",
     "--ink",
     "--muted",
@@ -54,7 +54,7 @@ pub const VARIABLES: [&str; 39] = [
 
 /// A rendered chart with its title.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Drawn {
+pub(crate) struct Drawn {
     /// Title above the chart.
     pub title: String,
     /// Width and height in pixels.
@@ -67,7 +67,7 @@ pub struct Drawn {
 const TITLE_PX: u32 = 28;
 
 /// Stacks charts vertically in one SVG document. `value` resolves a CSS variable.
-pub fn svg_file(drawings: &[Drawn], value: &dyn Fn(&str) -> String) -> String {
+pub(crate) fn svg_file(drawings: &[Drawn], value: &dyn Fn(&str) -> String) -> String {
     let width = drawings.iter().map(|drawn| drawn.size.0).max().unwrap_or(0);
     let height: u32 = drawings.iter().map(|drawn| drawn.size.1 + TITLE_PX).sum();
     let mut out = format!(
@@ -121,7 +121,7 @@ fn resolved(style: &str, value: &dyn Fn(&str) -> String) -> String {
 
 /// Returns a CSV row per bucket with the lag of each queue and consumer group at its end, its
 /// message counts and its latencies. Times and durations are in ms.
-pub fn csv(view: &ChartsView) -> String {
+pub(crate) fn csv(view: &ChartsView) -> String {
     let mut out = String::from("at_ms");
     let lines: Vec<&[(i64, i64)]> = view
         .lag

@@ -14,7 +14,7 @@ use super::{ticks, Margins};
 
 /// Visual emphasis of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rank {
+pub(crate) enum Rank {
     /// The primary line.
     First,
     /// The secondary line.
@@ -25,7 +25,7 @@ pub enum Rank {
 
 /// A line.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Line {
+pub(crate) struct Line {
     /// Continuous segments of (time, value) points. There is no data between segments.
     pub pieces: Vec<Vec<(Ms, i64)>>,
     /// Emphasis.
@@ -36,7 +36,7 @@ pub struct Line {
 
 /// A line chart with a time axis.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Lines {
+pub(crate) struct Lines {
     /// Width and height in pixels.
     pub size: (u32, u32),
     /// Margins around the plot area.
@@ -59,7 +59,7 @@ pub struct Lines {
 const NAME_PX: i64 = 13;
 
 /// Renders a line chart as SVG content, without the enclosing `svg` element.
-pub fn lines(chart: &Lines) -> String {
+pub(crate) fn lines(chart: &Lines) -> String {
     let mut out = String::new();
     // The backend is infallible. plotters rejects only an empty area, which has nothing to draw.
     let _ = draw(chart, &mut out);

@@ -6,15 +6,15 @@ mod bars;
 mod export;
 mod lines;
 mod svg_backend;
-pub mod ticks;
+pub(crate) mod ticks;
 
-pub use bars::{columns, shares, Column, Columns, Share, Shares};
-pub use export::{csv, svg_file, Drawn};
-pub use lines::{lines, Line, Lines, Rank};
+pub(crate) use bars::{columns, shares, Column, Columns, Share, Shares};
+pub(crate) use export::{csv, svg_file, Drawn};
+pub(crate) use lines::{lines, Line, Lines, Rank};
 
 /// Margins between a chart's edges and its plot area, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Margins {
+pub(crate) struct Margins {
     /// Space for the labels of the vertical axis.
     pub left: u32,
     /// Space for labels above the values.

@@ -12,13 +12,13 @@ use crate::diagram::svg::num;
 
 /// Backend units per pixel. plotters uses integer coordinates, so this gives quarter-pixel
 /// precision.
-pub const UNITS: u32 = 4;
+pub(super) const UNITS: u32 = 4;
 
 /// Semantic role of a shape. plotters passes only colours to a backend, so roles are encoded as
 /// colours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
-pub enum Role {
+pub(super) enum Role {
     Grid,
     Axis,
     First,
@@ -66,18 +66,18 @@ const HUES: [&str; 9] = [" g0", " g1", " g2", " g3", " g4", " g5", " g6", " g7",
 
 impl Role {
     /// Encodes this role as a colour.
-    pub fn color(self) -> RGBColor {
+    pub(super) fn color(self) -> RGBColor {
         RGBColor(self as u8, 0, 0)
     }
 
     /// Encodes this role and a message group's hue as a colour.
-    pub fn of_group(self, hue: u8) -> RGBColor {
+    pub(super) fn of_group(self, hue: u8) -> RGBColor {
         RGBColor(self as u8, hue.min(8) + 1, 0)
     }
 }
 
 /// Returns a text style for an encoded role and an anchor.
-pub fn text(role: RGBColor, h: HPos, v: VPos) -> TextStyle<'static> {
+pub(super) fn text(role: RGBColor, h: HPos, v: VPos) -> TextStyle<'static> {
     use plotters::style::text_anchor::Pos;
     // plotters uses this size only to space labels; the style sheet sets the real one.
     let font = TextStyle::from(("inherit", 11 * UNITS)).font;
@@ -85,14 +85,14 @@ pub fn text(role: RGBColor, h: HPos, v: VPos) -> TextStyle<'static> {
 }
 
 /// Drawing backend that appends SVG to a string.
-pub struct Sheet<'a> {
+pub(super) struct Sheet<'a> {
     size: (u32, u32),
     out: &'a mut String,
 }
 
 impl<'a> Sheet<'a> {
     /// Creates a backend of the given size in pixels that appends to `out`.
-    pub fn new(size: (u32, u32), out: &'a mut String) -> Self {
+    pub(super) fn new(size: (u32, u32), out: &'a mut String) -> Self {
         Self { size, out }
     }
 
@@ -128,7 +128,7 @@ fn px(units: i32) -> String {
 }
 
 /// Appends XML-escaped text.
-pub fn escape(out: &mut String, text: &str) {
+pub(super) fn escape(out: &mut String, text: &str) {
     for c in text.chars() {
         match c {
             '<' => out.push_str("&lt;"),

@@ -29,7 +29,7 @@ const TIMES_MS: [Ms; 22] = [
 ];
 
 /// Returns round tick times between `from_ms` and `end_ms`: at most `most`, plus the first.
-pub fn times(from_ms: Ms, end_ms: Ms, most: usize) -> Vec<Ms> {
+pub(crate) fn times(from_ms: Ms, end_ms: Ms, most: usize) -> Vec<Ms> {
     let most = most.max(1) as Ms;
     let span_ms = (end_ms - from_ms).max(0);
     let step = TIMES_MS.into_iter().find(|step| span_ms / step <= most);
@@ -41,7 +41,7 @@ pub fn times(from_ms: Ms, end_ms: Ms, most: usize) -> Vec<Ms> {
 }
 
 /// Returns ticks from 0 to `end`, in steps of 1, 2 or 5 times a power of ten.
-pub fn counts(end: i64, most: usize) -> Vec<i64> {
+pub(crate) fn counts(end: i64, most: usize) -> Vec<i64> {
     let most = most.max(1) as i64;
     let mut unit = 1;
     loop {
@@ -59,7 +59,7 @@ fn multiples(step: i64, end: i64) -> Vec<i64> {
 }
 
 /// Returns the end of an axis: `highest` rounded up to a tick.
-pub fn end(highest: i64, most: usize) -> i64 {
+pub(crate) fn end(highest: i64, most: usize) -> i64 {
     let highest = highest.max(1);
     let marks = counts(highest, most);
     let step = marks.get(1).copied().unwrap_or(1);
@@ -67,7 +67,7 @@ pub fn end(highest: i64, most: usize) -> i64 {
 }
 
 /// Formats a duration as a short label: `500 ms`, `15 s`, `2 min`, `1 h`.
-pub fn duration(ms: Ms) -> String {
+pub(crate) fn duration(ms: Ms) -> String {
     match ms {
         0 => "0 s".to_owned(),
         ms if ms < 1_000 => format!("{ms} ms"),
@@ -79,7 +79,7 @@ pub fn duration(ms: Ms) -> String {
 }
 
 /// Returns 1,000 times the base-10 logarithm of a duration, clamped to at least 1 ms.
-pub fn log(ms: Ms) -> i64 {
+pub(crate) fn log(ms: Ms) -> i64 {
     ((ms.max(1) as f64).log10() * 1_000.0).round() as i64
 }
 

@@ -11,7 +11,7 @@ use crate::state::teaching::position::{Interlude, Position};
 use crate::state::teaching::slides::SlideKind;
 use crate::state::teaching::track::Content;
 
-pub fn slide_name(kind: SlideKind, locale: Locale) -> String {
+pub(crate) fn slide_name(kind: SlideKind, locale: Locale) -> String {
     let text = PresenterText(locale);
     match kind {
         SlideKind::Step(index) => text.step(index + 1),
@@ -25,7 +25,7 @@ pub fn slide_name(kind: SlideKind, locale: Locale) -> String {
     }
 }
 
-pub fn interlude_name(interlude: Interlude<'_>, locale: Locale) -> String {
+pub(crate) fn interlude_name(interlude: Interlude<'_>, locale: Locale) -> String {
     match interlude {
         Interlude::Text(slide) => Content::Slide(slide.clone()).title(locale),
         Interlude::Challenge(challenge, number) => {
@@ -42,7 +42,7 @@ pub(crate) fn switched(control: &Control, locale: Locale) -> String {
 }
 
 /// Returns the title of the open lesson, with its number.
-pub fn lesson_title(position: &Position, locale: Locale) -> String {
+pub(crate) fn lesson_title(position: &Position, locale: Locale) -> String {
     let title = position.scenario.title(locale);
     match LessonPosition::of_scenario(&position.scenario) {
         Some(place) => place.numbered(title, locale),
@@ -60,7 +60,7 @@ pub(crate) fn track_heading(position: &Position, locale: Locale) -> Option<Strin
 }
 
 /// Returns the name of what follows the open lesson, text slide or break; `None` if nothing does.
-pub fn following(position: &Position, locale: Locale) -> Option<String> {
+pub(crate) fn following(position: &Position, locale: Locale) -> Option<String> {
     let Some((course, index)) = &position.course else {
         let next = next_of(position.scenario.lesson_id()?)?;
         return Some(Content::Lesson(next).title(locale));

@@ -22,16 +22,16 @@ pub(crate) use address::{
 pub(crate) use address_dialog::{AddressButton, AddressDialog};
 pub(crate) use countdown::Countdown;
 pub(crate) use labels::{switched, track_heading};
-pub use notes::Notes;
+pub(crate) use notes::Notes;
 pub(crate) use picker::SlidePicker;
-pub use stage::PresenterStage;
+pub(crate) use stage::PresenterStage;
 pub(crate) use still::{Props as StillProps, Still};
 pub(crate) use text::WorkshopText;
 
 use crate::state::teaching::context::Request;
 
 /// Returns the request for a key that changes the slide.
-pub fn slide_key(event: &KeyboardEvent) -> Option<Request> {
+pub(crate) fn slide_key(event: &KeyboardEvent) -> Option<Request> {
     match event.key().as_str() {
         _ if event.ctrl_key() || event.meta_key() || event.alt_key() => None,
         "ArrowRight" | "ArrowLeft" if event.shift_key() => None,

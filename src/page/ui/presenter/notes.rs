@@ -26,7 +26,7 @@ use crate::ui::icon::{icon, Icon};
 use crate::ui::workbench::panel::prose;
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// The element in the other window that this component is rendered into.
     pub host: Element,
     pub locale: Locale,
@@ -34,7 +34,7 @@ pub struct Props {
 }
 
 #[component]
-pub fn Notes(props: &Props) -> Html {
+pub(crate) fn Notes(props: &Props) -> Html {
     let (teaching, locale) = (use_teaching(), props.locale);
     let text = PresenterText(locale);
     use_input(&props.host, &teaching.send);

@@ -11,13 +11,13 @@ use crate::state::teaching::context::use_teaching;
 use crate::state::teaching::slides::SlideKind;
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub frame: Rc<Frame>,
 }
 
 /// Covers the stage with a slide of text.
 #[component]
-pub fn PresenterStage(Props { frame }: &Props) -> Html {
+pub(crate) fn PresenterStage(Props { frame }: &Props) -> Html {
     let teaching = use_teaching();
     // A lesson's title gives way as soon as its run plays.
     let is_at_start = frame.now_ms == 0 && !frame.playing && frame.pair.is_none();

@@ -22,13 +22,13 @@ pub(super) fn use_seconds(timer: Stopwatch) -> u32 {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub locale: Locale,
 }
 
 /// The elapsed time and, in a track, the remaining time and the plan for the current item.
 #[component]
-pub fn Timer(Props { locale }: &Props) -> Html {
+pub(crate) fn Timer(Props { locale }: &Props) -> Html {
     let (teaching, text) = (use_teaching(), PresenterText(*locale));
     let elapsed = use_seconds(teaching.timer);
     let plan = teaching.course.as_ref().map(|(course, index)| {

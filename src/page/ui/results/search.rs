@@ -89,7 +89,7 @@ pub(super) fn use_search(frame: &Rc<Frame>, on: &Callback<Msg>) -> SearchState {
 }
 
 impl SearchState {
-    pub fn render(&self, frame: &Frame, on: &Callback<Msg>) -> Html {
+    pub(crate) fn render(&self, frame: &Frame, on: &Callback<Msg>) -> Html {
         let (texts, locale) = (ToolsText(frame.locale), frame.locale);
         let settings = self.form.settings(texts);
         let onsubmit = {

@@ -12,14 +12,14 @@ pub(crate) use paint::{tick, Face};
 
 /// Palette index from 0 to 7; any other value is the neutral colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Hue(pub u8);
+pub(crate) struct Hue(pub u8);
 
 impl Hue {
     /// No message group.
-    pub const NONE: Self = Self(u8::MAX);
+    pub(crate) const NONE: Self = Self(u8::MAX);
 
     /// The CSS class that sets `--fill`, `--edge` and `--on-fill`.
-    pub fn class(self) -> &'static str {
+    pub(crate) fn class(self) -> &'static str {
         const CLASSES: [&str; 8] = ["g0", "g1", "g2", "g3", "g4", "g5", "g6", "g7"];
         CLASSES.get(usize::from(self.0)).copied().unwrap_or("gn")
     }
@@ -42,7 +42,7 @@ impl Hue {
 
 /// Appearance of a token.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Look {
+pub(crate) struct Look {
     /// Label, such as `A2`.
     pub label: AttrValue,
     /// Colour.
@@ -60,39 +60,39 @@ impl Look {
 }
 
 /// Standard token sizes, as width and height.
-pub mod size {
+pub(crate) mod size {
     /// On the shelf of delayed messages.
-    pub const SHELF: (f64, f64) = (36.0, 26.0);
+    pub(crate) const SHELF: (f64, f64) = (36.0, 26.0);
     /// In the panel's heading.
-    pub const HEAD: (f64, f64) = (46.0, 38.0);
+    pub(crate) const HEAD: (f64, f64) = (46.0, 38.0);
 }
 
 /// Returns the corner radius for a token height.
-pub fn radius(height: f64) -> f64 {
+pub(crate) fn radius(height: f64) -> f64 {
     (height * 0.24).min(7.0).max(height * 0.17)
 }
 
 /// Adds a token with its top-left corner at the origin.
-pub fn shape(draw: &mut Draw, look: &Look) {
+pub(crate) fn shape(draw: &mut Draw, look: &Look) {
     shape_at(draw, look, (0.0, 0.0));
 }
 
 /// Adds a token with its top-left corner at `at`. The position is built into the shapes, because
 /// each `transform` costs time in every frame.
-pub fn shape_at(draw: &mut Draw, look: &Look, at: (f64, f64)) {
+pub(crate) fn shape_at(draw: &mut Draw, look: &Look, at: (f64, f64)) {
     look.face().paint(draw, Rect { x: at.0, y: at.1, w: look.size.0, h: look.size.1 });
 }
 
 /// Properties of [`Token`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Appearance.
     pub look: Look,
 }
 
 /// A standalone token for use in prose, lists and headings.
 #[component]
-pub fn Token(props: &Props) -> Html {
+pub(crate) fn Token(props: &Props) -> Html {
     props.look.face().standalone(props.look.size)
 }
 
@@ -105,7 +105,7 @@ pub(crate) fn sample(state: MessageState) -> Html {
 
 /// SVG patterns referenced by tokens and charts. Mount it once.
 #[component]
-pub fn Patterns() -> Html {
+pub(crate) fn Patterns() -> Html {
     const HUES: [u8; 9] = [0, 1, 2, 3, 4, 5, 6, 7, u8::MAX];
     html! {
         <svg class="patterns" width="0" height="0" aria-hidden="true" focusable="false">

@@ -22,7 +22,7 @@ use crate::ui::presenter::{lacks_address, track_link, web_address, AddressButton
 const LONG_LINK: usize = 4_000;
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub track: Rc<Track>,
     pub is_built_in: bool,
     /// Whether its address opened it.
@@ -35,7 +35,7 @@ pub struct Props {
 type Shared = Option<(&'static str, String)>;
 
 #[component]
-pub fn Details(Props { track, is_built_in, is_linked, locale, onedit }: &Props) -> Html {
+pub(crate) fn Details(Props { track, is_built_in, is_linked, locale, onedit }: &Props) -> Html {
     let teaching = use_teaching();
     let locale = *locale;
     let text = TrackText(locale);

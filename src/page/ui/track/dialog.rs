@@ -35,13 +35,13 @@ fn title(dialog: &Dialog, locale: Locale) -> &'static str {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub dialog: Dialog,
     pub frame: Rc<Frame>,
 }
 
 #[component]
-pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
+pub(crate) fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
     let (send, locale, element) = (use_teaching().send, frame.locale, use_dialog(true));
     let content = match dialog {
         Dialog::Summary => return html! { <SummaryPage {locale} /> },
@@ -84,13 +84,13 @@ pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct LinksProps {
+pub(crate) struct LinksProps {
     pub locale: Locale,
 }
 
 /// The picker's buttons for the dialogs, and for the next lesson of the current track.
 #[component]
-pub fn PickerLinks(LinksProps { locale }: &LinksProps) -> Html {
+pub(crate) fn PickerLinks(LinksProps { locale }: &LinksProps) -> Html {
     let (teaching, locale) = (use_teaching(), *locale);
     let next = teaching.course.as_ref().and_then(|(course, current)| {
         let (index, item) = course.track.lessons().find(|(index, _)| index > current)?;

@@ -24,7 +24,7 @@ use crate::ui::icon::{icon, Icon};
 use crate::ui::storage::DeleteButton;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub track: Rc<Track>,
     /// The source of the open scenario.
     pub source: Rc<str>,
@@ -69,7 +69,7 @@ fn own_lesson(source: &str, locale: Locale) -> Result<Item, String> {
 }
 
 #[component]
-pub fn Editor(props: &Props) -> Html {
+pub(crate) fn Editor(props: &Props) -> Html {
     let (locale, track) = (props.locale, &props.track);
     let text = TrackText(locale);
     let (select, open) = (use_node_ref(), use_state(|| None));

@@ -12,7 +12,7 @@ use crate::ui::workbench::panel::prose;
 const MAX_BYTES: u32 = 2_000_000;
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub label: &'static str,
     pub locale: Locale,
     /// Uses the file's text, or returns why it cannot.
@@ -21,7 +21,7 @@ pub struct Props {
 }
 
 #[component]
-pub fn FileButton(props: &Props) -> Html {
+pub(crate) fn FileButton(props: &Props) -> Html {
     let (chooser, locale) = (use_node_ref(), props.locale);
     let onclick = {
         let chooser = chooser.clone();

@@ -13,14 +13,14 @@ use crate::ui::focus;
 use crate::ui::presenter::{lacks_address, readable, track_address, with_list, AddressButton};
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub handout: Handout,
     pub locale: Locale,
 }
 
 /// The handout with its toolbar. It covers the page, and is all that gets printed.
 #[component]
-pub fn HandoutPage(Props { handout, locale }: &Props) -> Html {
+pub(crate) fn HandoutPage(Props { handout, locale }: &Props) -> Html {
     let (teaching, locale, track) = (use_teaching(), *locale, &handout.course.track);
     let text = HandoutText(locale);
     let (answers, with_notes) = (use_state(|| false), use_state(|| false));

@@ -30,7 +30,7 @@ impl Reducible for TrackList {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// The track to select, or the error in a track link.
     pub linked: Option<Result<Track, String>>,
     /// The source of the open scenario.
@@ -39,7 +39,7 @@ pub struct Props {
 }
 
 #[component]
-pub fn Library(props: &Props) -> Html {
+pub(crate) fn Library(props: &Props) -> Html {
     let (teaching, locale) = (use_teaching(), props.locale);
     let (state, text) = (use_reducer(TrackList::load), TrackText(locale));
     let dispatcher = state.dispatcher();

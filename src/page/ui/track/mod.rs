@@ -16,8 +16,8 @@ mod typing;
 mod unreadable;
 
 pub(crate) use dialog::dialog_button;
-pub use dialog::{PickerLinks, TeachingDialog};
-pub use handout::HandoutPage;
+pub(crate) use dialog::{PickerLinks, TeachingDialog};
+pub(crate) use handout::HandoutPage;
 pub(crate) use handout_item::illustrated;
 pub(crate) use participants::ParticipantsText;
 pub(crate) use summary::OrderSummaryText;

@@ -14,7 +14,7 @@ use crate::state::teaching::track::Content;
 use crate::ui::storage::{download, use_stored};
 
 /// Formats the completed lessons and, if there are any, the answers.
-pub fn summary_line(summary: Summary, locale: Locale) -> String {
+pub(crate) fn summary_line(summary: Summary, locale: Locale) -> String {
     let text = ResultsText(locale);
     let lessons = text.lessons_completed(summary.completed, summary.lessons);
     match summary.answered {
@@ -41,12 +41,12 @@ fn import_report(imported: &Results, locale: Locale) -> String {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub locale: Locale,
 }
 
 #[component]
-pub fn ResultsView(Props { locale }: &Props) -> Html {
+pub(crate) fn ResultsView(Props { locale }: &Props) -> Html {
     let (locale, text) = (*locale, ResultsText(*locale));
     let (results, report) = (use_stored("", store::results), use_state(|| Ok(String::new())));
     let lessons = use_memo(locale, |locale| known_lessons(*locale));

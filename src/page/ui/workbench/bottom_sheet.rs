@@ -8,7 +8,7 @@ use crate::state::msg::Msg;
 
 /// Properties of [`SheetHandle`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Whether the sheet is expanded.
     pub open: bool,
     /// UI language.
@@ -22,7 +22,7 @@ const SWIPE_PX: i32 = 24;
 
 /// The sheet's handle. Tapping or dragging up moves to the next height; dragging down closes it.
 #[component]
-pub fn SheetHandle(props: &Props) -> Html {
+pub(crate) fn SheetHandle(props: &Props) -> Html {
     let Props { open, locale, on } = props;
     let text = Shell(*locale);
     let from = use_mut_ref(|| None::<i32>);

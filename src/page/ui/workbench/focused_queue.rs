@@ -56,7 +56,7 @@ fn is_awaited(frame: &Frame) -> bool {
 
 /// Scrolls `host` so that the range from `top` to `bottom`, in px, is visible with a margin `above`
 /// it. Does nothing if it is already visible.
-pub fn bring(host: &Element, (top, bottom): (f64, f64), above: f64) {
+pub(crate) fn bring(host: &Element, (top, bottom): (f64, f64), above: f64) {
     let (from, height) = (f64::from(host.scroll_top()), f64::from(host.client_height()));
     if top < from || bottom > from + height {
         host.set_scroll_top((top - above).max(0.0) as i32);

@@ -1,22 +1,22 @@
 //! The workbench: a timeline, a side panel and comparisons, around the diagram of any run.
 
 #[cfg(target_arch = "wasm32")]
-pub mod bottom_sheet;
+pub(crate) mod bottom_sheet;
 #[cfg(target_arch = "wasm32")]
-pub mod comparison;
+pub(crate) mod comparison;
 #[cfg(target_arch = "wasm32")]
-pub mod focused_queue;
+pub(crate) mod focused_queue;
 #[cfg(target_arch = "wasm32")]
-pub mod panel;
+pub(crate) mod panel;
 #[cfg(target_arch = "wasm32")]
 mod regions;
 #[cfg(target_arch = "wasm32")]
-pub mod splitter;
+pub(crate) mod splitter;
 #[cfg(target_arch = "wasm32")]
 mod text;
-pub mod timeline;
+pub(crate) mod timeline;
 #[cfg(target_arch = "wasm32")]
-pub mod verdicts;
+pub(crate) mod verdicts;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {regions::regions, text::WorkbenchText};

@@ -8,7 +8,7 @@ use crate::platform::viewport;
 
 /// Identifies a splitter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Line {
+pub(crate) enum Line {
     /// Left edge of the panel.
     Panel,
     /// Upper edge of the timeline.
@@ -42,7 +42,7 @@ impl Line {
 }
 
 /// Applies the persisted sizes.
-pub fn restore() {
+pub(crate) fn restore() {
     for line in [Line::Panel, Line::Timeline] {
         let size = crate::platform::storage::read(line.names().1)
             .and_then(|size| size.parse::<u32>().ok());
@@ -82,7 +82,7 @@ fn size_at(line: Line, event: &PointerEvent) -> Option<u32> {
 
 /// Properties of [`Splitter`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// The splitter to render.
     pub line: Line,
     /// Accessible name and tooltip.
@@ -92,7 +92,7 @@ pub struct Props {
 /// A splitter, moved by dragging or with the arrow keys. Double-click or Home restores the default
 /// size.
 #[component]
-pub fn Splitter(props: &Props) -> Html {
+pub(crate) fn Splitter(props: &Props) -> Html {
     let Props { line, label } = *props;
     let node = use_node_ref();
     let effect_node = node.clone();

@@ -1,7 +1,7 @@
 //! Healthy scenarios, and the faults and misconfigurations to inject into them.
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Client {
+pub(super) enum Client {
     Orderly,
     Concurrent,
     Push,
@@ -11,14 +11,14 @@ pub enum Client {
 use Client::{Concurrent, Orderly, Push, Simple};
 
 impl Client {
-    pub fn is_grpc(self) -> bool {
+    pub(super) fn is_grpc(self) -> bool {
         matches!(self, Push | Simple)
     }
 }
 
 /// The parameters of a healthy scenario, with the time and duration of its fault.
 #[derive(Clone, Copy)]
-pub struct Setup {
+pub(super) struct Setup {
     pub client: Client,
     pub model: &'static str,
     pub seed: usize,
@@ -41,12 +41,12 @@ impl Setup {
 
     /// Whether the traffic exceeds what one consumer fewer can process. A `SimpleConsumer` in a loop
     /// has one thread.
-    pub fn needs_every_consumer(&self) -> bool {
+    pub(super) fn needs_every_consumer(&self) -> bool {
         self.client == Simple && self.per_second * self.call_ms > 1_000 * (self.consumers - 1)
     }
 
     /// Two minutes of traffic, and enough time afterwards to recover from any fault.
-    pub fn source(&self) -> String {
+    pub(super) fn source(&self) -> String {
         let Self { model, seed, queues, call_ms, per_second, .. } = *self;
         let (topic, listener, selector, keys) = match self.client {
             Orderly => ("FIFO", "orderly", "selects by hash", "over 24 groups"),
@@ -89,7 +89,7 @@ impl Setup {
     }
 }
 
-pub struct Fault {
+pub(super) struct Fault {
     pub name: &'static str,
     pub clients: &'static [Client],
     pub inject: fn(&Setup, String) -> String,
@@ -105,7 +105,7 @@ const REBALANCE: &[&str] =
     &["QueueReassigned", "TwoOwners", "HandOver", "UnlockDelayed", "ShutdownDidNotWait"];
 
 #[rustfmt::skip]
-pub const FAULTS: &[Fault] = &[
+pub(super) const FAULTS: &[Fault] = &[
     Fault { name: "kill", clients: ALL, inject: |s, text| s.at(text, "c1 crashes"), causes: DEATH },
     Fault { name: "host failure", clients: ALL, inject: |s, text| s.at(text, "c1 vanishes"), causes: DEATH },
     Fault { name: "hang", clients: ALL, inject: |s, text| s.during(text, "c1 hangs", "c1 resumes"), causes: &["Hung", "problem: Returned", "ProgressNotReported"] },
@@ -136,7 +136,7 @@ pub const FAULTS: &[Fault] = &[
 /// Further faults, which need a load to show or end in states that the count of one fault lacks.
 /// Their causes are judged by replay alone.
 #[rustfmt::skip]
-pub const FAULTS_OF_PAIRS: &[Fault] = &[
+pub(super) const FAULTS_OF_PAIRS: &[Fault] = &[
     Fault { name: "power loss", clients: ALL, inject: |s, text| s.during(text, "broker loses power", "broker starts"), causes: &[] },
     Fault { name: "lost disk", clients: CLASSIC, inject: |s, text| s.at(text + "add slave s1 of broker, lag 2s\n", "broker loses its disk"), causes: &[] },
     Fault { name: "failing consumer", clients: ALL, inject: |s, text| s.at(text, "every message fails always at c1"), causes: &[] },

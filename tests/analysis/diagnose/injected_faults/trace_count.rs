@@ -48,7 +48,7 @@ impl Count {
     }
 }
 
-pub fn assert_equals(session: &Session, summary: &Summary, text: &str) {
+pub(super) fn assert_equals(session: &Session, summary: &Summary, text: &str) {
     let (world, mut count) = (session.world(), Count::default());
     let series_of = |msg| world.shared.names.message_group(world.shared.message(msg).series);
     for of_event in session.facts().chunk_by(|a, b| a.event == b.event) {

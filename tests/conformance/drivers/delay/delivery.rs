@@ -34,7 +34,7 @@ fn levels(table: &str) -> Command {
 }
 
 /// A delayed message is stored; later it is looked for in its own queue.
-pub fn waits(case: &Case) -> Outcome {
+pub(crate) fn waits(case: &Case) -> Outcome {
     let Some(&seconds) = case.numbers_said().first() else {
         return Trouble::unsupported("how long");
     };
@@ -61,7 +61,7 @@ pub fn waits(case: &Case) -> Outcome {
 }
 
 /// A broker that started at a given instant stores a delayed message.
-pub fn delivery_time(case: &Case) -> Outcome {
+pub(crate) fn delivery_time(case: &Case) -> Outcome {
     let (start_ms, stored_ms) = (case.int("broker_start")?, case.int("store_ts")?);
     let mut stage = Stage::new(release_of(case)?, 1);
     stage.restart_broker(start_ms - 1, start_ms);
@@ -77,7 +77,7 @@ pub fn delivery_time(case: &Case) -> Outcome {
 
 /// Next run of a level's task after it finds a head that is not due at `first_seen_at`. The task's
 /// period is aligned so that one run falls on that time.
-pub fn next_task(case: &Case) -> Outcome {
+pub(crate) fn next_task(case: &Case) -> Outcome {
     let (stored_ms, seen_ms) = (case.int("store_ts")?, case.int("first_seen_at")?);
     let mut stage = Stage::new(release_of(case)?, 1);
     let model = stage.model();
@@ -90,7 +90,7 @@ pub fn next_task(case: &Case) -> Outcome {
 }
 
 /// A message with a sharding key and a delay level, sent straight to the broker.
-pub fn keyed(case: &Case) -> Outcome {
+pub(crate) fn keyed(case: &Case) -> Outcome {
     let props = case.object("props")?;
     let text = |name: &str| props.get(name).and_then(Value::as_str).unwrap_or_default();
     let (key, Ok(level)) = (text("__SHARDINGKEY"), text("DELAY").parse::<u8>()) else {
@@ -137,7 +137,7 @@ pub fn keyed(case: &Case) -> Outcome {
 }
 
 /// Messages wait under levels that the table does not have after the next start.
-pub fn fewer_levels(case: &Case) -> Outcome {
+pub(crate) fn fewer_levels(case: &Case) -> Outcome {
     let mut stage = Stage::new(release_of(case)?, 1);
     let mut pending = Vec::new();
     for (level, count) in case.object("pending")? {
@@ -179,7 +179,7 @@ pub fn fewer_levels(case: &Case) -> Outcome {
 }
 
 /// Topic, queue and saved properties of a scheduled message.
-pub fn put_into_schedule_topic(case: &Case) -> Outcome {
+pub(crate) fn put_into_schedule_topic(case: &Case) -> Outcome {
     let level: u8 = case.number("level")?;
     let queue: u16 = match ["queue", "queue_id"].into_iter().find(|key| case.has(key)) {
         Some(key) => case.number(key)?,

@@ -43,7 +43,7 @@ fn is_delivery(fact: &Fact) -> bool {
 }
 
 /// A level queue with one entry.
-pub fn single_entry(case: &Case) -> Outcome {
+pub(super) fn single_entry(case: &Case) -> Outcome {
     let (level, now_ms) = (case.number("level")?, case.int("now")?);
     let run = run_task(case, level, &[case.int("tagsCode_deliver_ts")?])?;
     let delivered_ms = run.first(0, is_delivery).map(|at_ms| at_ms - TASK_MS + now_ms);
@@ -57,7 +57,7 @@ pub fn single_entry(case: &Case) -> Outcome {
 }
 
 /// A level queue with several entries.
-pub fn several_entries(case: &Case) -> Outcome {
+pub(super) fn several_entries(case: &Case) -> Outcome {
     let mut dues_ms = Vec::new();
     for (index, entry) in (0..).zip(case.list("level_queue")?) {
         let field = |key: &str| entry.get(key).and_then(Value::as_i64);

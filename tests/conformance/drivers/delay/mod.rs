@@ -1,6 +1,6 @@
 //! Delay levels and timer messages: the level table and other pure functions.
 
-pub mod delivery;
+pub(crate) mod delivery;
 mod level_task;
 mod timer;
 
@@ -15,7 +15,7 @@ use crate::suite::support::case::{Case, Trouble};
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.says("parse") && c.has("config"), run: parse },
     Form { fits: |c| c.when == "queueId2DelayLevel", run: level_of_queue },
     Form { fits: |c| c.says("computeDeliverTimestamp"), run: deliver_timestamp },

@@ -15,7 +15,7 @@ fn classic_sender() -> Sender {
 }
 
 /// A message with both a delay level and a delivery time.
-pub fn which_wins(case: &Case) -> Outcome {
+pub(super) fn which_wins(case: &Case) -> Outcome {
     let props = case.object("props")?;
     let text = |name: &str| props.get(name).and_then(|value| value.as_str()).unwrap_or_default();
     let (Ok(level), Ok(timer_ms), 2) =
@@ -40,7 +40,7 @@ pub fn which_wins(case: &Case) -> Outcome {
 }
 
 /// A timer message sent directly to the broker.
-pub fn broker_limit(case: &Case) -> Outcome {
+pub(super) fn broker_limit(case: &Case) -> Outcome {
     case.only_if("now", 0)?;
     let delay_ms = case.int("TIMER_DELAY_SEC")? * 1_000;
     let mut sender = classic_sender();
@@ -56,7 +56,7 @@ pub fn broker_limit(case: &Case) -> Outcome {
 }
 
 /// A timer message sent through the proxy.
-pub fn proxy_limit(case: &Case) -> Outcome {
+pub(super) fn proxy_limit(case: &Case) -> Outcome {
     let delay_ms = case.int("deliveryTimestamp")? - case.int("now")?;
     let mut sender = Sender::grpc(TopicType::Delay, 1);
     sender.model().proxy_max_delay_time_ms = case.int("maxDelayTimeMills")?;

@@ -1,7 +1,7 @@
 //! The broker's lock table and the client's local lock expiry. Takeovers are in [`takeover`].
 
-pub mod relock;
-pub mod takeover;
+pub(crate) mod relock;
+pub(crate) mod takeover;
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use crate::suite::support::case::{Case, Trouble};
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.has("locks") && c.says("isLockAllExpired"), run: all_expired },
     Form { fits: |c| c.has("locks") && c.says(" unlocks "), run: unlock },
     Form { fits: |c| c.has("locks") && c.says(" locks "), run: lock },

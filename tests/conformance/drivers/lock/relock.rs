@@ -67,7 +67,7 @@ fn answer(stage: &Stage) -> Outcome {
 }
 
 /// The lock is lost while the loop of a consume task runs.
-pub fn in_loop(case: &Case) -> Outcome {
+pub(crate) fn in_loop(case: &Case) -> Outcome {
     case.only_if("lock_lost_mid_loop", true)?;
     let mut stage = Stage::new(release_of(case)?, 1);
     stage.script(Script { handle_ms: Some(1_000), ..Script::default() });
@@ -77,7 +77,7 @@ pub fn in_loop(case: &Case) -> Outcome {
 }
 
 /// The lock is missing when a consume task starts.
-pub fn at_start(case: &Case) -> Outcome {
+pub(crate) fn at_start(case: &Case) -> Outcome {
     case.only_if("locked", false)?;
     let mut stage = Stage::new(release_of(case)?, 1);
     stage.script(Script { outcome: Some(Listener::Later), ..Script::default() });
@@ -87,7 +87,7 @@ pub fn at_start(case: &Case) -> Outcome {
 }
 
 /// A consume task has been busy from `begin` to `now` when it looks for its next message.
-pub fn longest_run(case: &Case) -> Outcome {
+pub(crate) fn longest_run(case: &Case) -> Outcome {
     let (begin_ms, now_ms) = (case.int("begin")?, case.int("now")?);
     let mut stage = Stage::new(release_of(case)?, 1);
     stage.script(Script {

@@ -25,7 +25,7 @@ const ENDS: [(&str, StopKind); 7] = [
 const PATIENCE_MS: Ms = 400_000;
 
 /// Answers a case about B taking over from A.
-pub fn takeover(case: &Case) -> Outcome {
+pub(crate) fn takeover(case: &Case) -> Outcome {
     let version = release_of(case)?;
     let last_renew_ms = case.int("A_last_renew")?;
     let Some((key, how)) = ENDS.into_iter().find(|(key, _)| case.has(key)) else {
@@ -111,13 +111,13 @@ fn instant(case: &Case, words: &[&str]) -> Result<Option<Ms>, Trouble> {
 }
 
 /// Whether the case is about a broker restart.
-pub fn is_restart(case: &Case) -> bool {
+pub(crate) fn is_restart(case: &Case) -> bool {
     let down = |key: &str| ["crash", "restart", "down"].iter().any(|word| key.contains(word));
     case.given_keys().any(|key| key.starts_with("broker") && down(key))
 }
 
 /// The broker crashes while A owns a queue; B is the first to be back, A comes later.
-pub fn restart(case: &Case) -> Outcome {
+pub(crate) fn restart(case: &Case) -> Outcome {
     let version = release_of(case)?;
     let last_renew_ms = instant(case, &["renew"])?.unwrap_or(0);
     let Some(up_ms) = instant(case, &["broker_up", "broker_back", "restart", "broker_start"])?

@@ -1,9 +1,9 @@
 //! Offset cases that need a running classic client. Store queries are in [`store`], resets in
 //! [`reset`] and timestamp searches in [`search`].
 
-pub mod reset;
-pub mod search;
-pub mod store;
+pub(crate) mod reset;
+pub(crate) mod search;
+pub(crate) mod store;
 
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::model::Model;
@@ -22,7 +22,7 @@ use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// The forms of the offset area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.says("first delivery") && c.has("where"), run: startup::corrected },
     Form {
         fits: |c| c.says("first offset") && c.has("message_stored_ms"),
@@ -38,7 +38,7 @@ pub const FORMS: &[Form] = &[
 ];
 
 /// The forms of the lifecycle area.
-pub const LIFE_FORMS: &[Form] = &[
+pub(crate) const LIFE_FORMS: &[Form] = &[
     Form { fits: |c| c.when == "message state in store", run: stays_stored },
     Form { fits: |c| c.has("consumed_offsets"), run: committed },
     Form { fits: takeover::is_restart, run: takeover::restart },

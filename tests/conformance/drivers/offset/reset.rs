@@ -19,7 +19,7 @@ use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.has("topic_exists") || c.has("group_exists"), run: unknown_names },
     Form { fits: |c| c.has("consumer_online") || c.has("stored_offsets"), run: legacy },
     Form { fits: |c| c.has("hold_start"), run: idle },

@@ -14,7 +14,7 @@ use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.has("store_times"), run: by_times },
     Form { fits: |c| c.has("queue"), run: missing },
     Form { fits: |c| c.has("messages") && c.says("storeTime("), run: skewed },
@@ -22,14 +22,14 @@ pub const FORMS: &[Form] = &[
 ];
 
 /// A broker whose queue has messages with these store times.
-pub struct Stored {
+pub(crate) struct Stored {
     world: World,
     model: Model,
     queue: MessageQueue,
 }
 
 impl Stored {
-    pub fn new(model: Model, times: &[Ms]) -> Self {
+    pub(crate) fn new(model: Model, times: &[Ms]) -> Self {
         let mut world = World::new(1, model.clone());
         let (topic, queue) = (TopicId(4), 0);
         let broker = Rc::make_mut(&mut world.brokers[0]);
@@ -51,11 +51,11 @@ impl Stored {
         Self { world, model, queue: MessageQueue { topic, broker: BrokerId(0), id: queue } }
     }
 
-    pub fn set_min(&mut self, min: i64) {
+    pub(crate) fn set_min(&mut self, min: i64) {
         Rc::make_mut(&mut self.world.brokers[0]).store.set_min_offset(self.queue, min);
     }
 
-    pub fn search(&self, time_ms: Ms) -> i64 {
+    pub(crate) fn search(&self, time_ms: Ms) -> i64 {
         self.world.brokers[0].offset_by_time(&self.model, self.queue, time_ms)
     }
 }

@@ -24,7 +24,7 @@ use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// Forms that need the whole store; they are tried first.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.has("request") && c.when.to_lowercase() == "pull", run: pull_status },
     Form { fits: |c| c.says("first pop"), run: first_pop },
     Form { fits: |c| c.says("correctMinOffset") || c.has("minPhy"), run: correct_min },
@@ -38,7 +38,7 @@ pub const FORMS: &[Form] = &[
 ];
 
 /// A response as cases write it.
-pub fn response(status: PullStatus) -> String {
+pub(crate) fn response(status: PullStatus) -> String {
     match status.name() {
         (_, 0) => "FOUND(0)".to_owned(),
         (name, code) => format!("{name}({code})"),

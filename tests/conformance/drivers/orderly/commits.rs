@@ -41,7 +41,7 @@ fn failing(result: Listener) -> bool {
 }
 
 /// Answers a case that lists results in order of the calls.
-pub fn results(case: &Case) -> Outcome {
+pub(crate) fn results(case: &Case) -> Outcome {
     let offsets = case.ints("offsets")?;
     let listed: Option<Vec<Listener>> = case.list("results")?.iter().map(outcome).collect();
     let Some(listed) = listed else { return Trouble::unsupported("results") };

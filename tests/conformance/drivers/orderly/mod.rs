@@ -1,8 +1,8 @@
 //! Results of an orderly listener and their effect on the messages.
 
-pub mod commits;
-pub mod process_queue;
-pub mod pull;
+pub(crate) mod commits;
+pub(crate) mod process_queue;
+pub(crate) mod pull;
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome as Listener;
@@ -21,7 +21,7 @@ use crate::suite::support::version::parse;
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.says("dispatch flag"), run: process_queue::dispatch },
     Form {
         fits: |c| c.says("flow control") || c.says("pull turn") && !c.has("locked"),
@@ -49,7 +49,7 @@ pub const FORMS: &[Form] = &[
 ];
 
 /// A listener's result as a case writes it.
-pub fn outcome(value: &Value) -> Option<Listener> {
+pub(crate) fn outcome(value: &Value) -> Option<Listener> {
     match value.as_str() {
         None if value.is_null() => Some(Listener::Null),
         None => None,
@@ -66,7 +66,7 @@ pub fn outcome(value: &Value) -> Option<Listener> {
 }
 
 /// A listener that suspends its queue for ever, up to the limit.
-pub fn always_suspends(case: &Case) -> Outcome {
+pub(crate) fn always_suspends(case: &Case) -> Outcome {
     let version = match case.get("mode").and_then(Value::as_str) {
         Some(mode) if mode.contains("4.x") => Version(4, 9, 8),
         Some(mode) => (mode.split_whitespace().find_map(parse))
@@ -157,7 +157,7 @@ fn failing_batch(case: &Case) -> Outcome {
 }
 
 /// Offsets of the messages that became dead letters at these instants.
-pub fn dead_letters(run: &Run, queue: u16, when: impl Fn(Ms) -> bool) -> Vec<i64> {
+pub(crate) fn dead_letters(run: &Run, queue: u16, when: impl Fn(Ms) -> bool) -> Vec<i64> {
     let calls = run.handled(run.queue(queue));
     let dead = |(at_ms, fact): &(Ms, Fact)| match fact {
         Fact::DeadLettered { msg, .. } if when(*at_ms) => {

@@ -140,7 +140,7 @@ fn filled(case: &Case) -> Result<Play, Trouble> {
 }
 
 /// Plays the steps of `when`, and the removals that are given.
-pub fn steps(case: &Case) -> Outcome {
+pub(crate) fn steps(case: &Case) -> Outcome {
     let mut play = filled(case)?;
     let mut given = false;
     for key in ["remove", "removals", "remove_order", "finish", "finished", "done"] {
@@ -171,7 +171,7 @@ pub fn steps(case: &Case) -> Outcome {
 }
 
 /// The cached offsets.
-pub fn contains(case: &Case) -> Outcome {
+pub(crate) fn contains(case: &Case) -> Outcome {
     let play = filled(case)?;
     let value: Vec<bool> =
         case.numbers_said().iter().map(|&offset| play.cache.contains(offset)).collect();
@@ -179,7 +179,7 @@ pub fn contains(case: &Case) -> Outcome {
 }
 
 /// Whether each put starts a consume task while the first task is active.
-pub fn dispatch(case: &Case) -> Outcome {
+pub(crate) fn dispatch(case: &Case) -> Outcome {
     let mut play = Play::new();
     let mut started = Vec::new();
     for batch in case.list("put")? {

@@ -28,7 +28,7 @@ fn code(status: PullStatus) -> &'static str {
 }
 
 /// An orderly client finds at its pull turn that the queue is not locked.
-pub fn not_locked(case: &Case) -> Outcome {
+pub(crate) fn not_locked(case: &Case) -> Outcome {
     case.only_if("locked", false)?;
     let pull_ms = case.int("pull_at")?;
     let mut stage = Stage::new(release_of(case)?, 1);
@@ -50,7 +50,7 @@ pub fn not_locked(case: &Case) -> Outcome {
 }
 
 /// Whether a client with a blocked listener and this many cached messages keeps pulling.
-pub fn flow_control(case: &Case) -> Outcome {
+pub(crate) fn flow_control(case: &Case) -> Outcome {
     let key = ["cached", "cached_count", "cached_messages", "msg_count"]
         .into_iter()
         .find(|key| case.has(key));
@@ -105,7 +105,7 @@ pub fn flow_control(case: &Case) -> Outcome {
 }
 
 /// A pull that carries an offset is evaluated when it arrives, held, and evaluated again.
-pub fn attached_offset(case: &Case) -> Outcome {
+pub(crate) fn attached_offset(case: &Case) -> Outcome {
     let attached = case.int("attached_offset")?;
     case.only_if("evaluations", serde_json::json!(["first", "after wake-up"]))?;
     let count = u32::try_from(attached).unwrap_or(0);
@@ -138,7 +138,7 @@ pub fn attached_offset(case: &Case) -> Outcome {
 }
 
 /// A suspended empty pull: its response and the time of it.
-pub fn held(case: &Case) -> Outcome {
+pub(crate) fn held(case: &Case) -> Outcome {
     let hold_ms = case.int("hold_start")?;
     let version = release_of(case)?;
     let mut stage = Stage::new(version, 1);
@@ -211,7 +211,7 @@ fn stored(case: &Case, messages: Vec<MessageSpec>, tag: Option<&str>) -> Result<
 }
 
 /// Number of messages that one read returns.
-pub fn one_read(case: &Case) -> Outcome {
+pub(crate) fn one_read(case: &Case) -> Outcome {
     if !case.flag_or("in_memory", true)? {
         return Err(Trouble::Pending("reads from disk"));
     }
@@ -243,7 +243,7 @@ pub fn one_read(case: &Case) -> Outcome {
 }
 
 /// A read whose filter matches nothing.
-pub fn filtered_read(case: &Case) -> Outcome {
+pub(crate) fn filtered_read(case: &Case) -> Outcome {
     case.only_if("matching", "none")?;
     let count: u32 = case.number("max")?;
     let specs = (0..count).map(|number| MessageSpec {

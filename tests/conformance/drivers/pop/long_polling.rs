@@ -11,7 +11,7 @@ use crate::suite::support::pop_stage::{Plan, PopRun};
 use crate::suite::support::version::release_of;
 
 /// Whether a case is about waiting receives.
-pub fn fits(case: &Case) -> bool {
+pub(crate) fn fits(case: &Case) -> bool {
     let asks = [
         "notified",
         "waiter",
@@ -27,7 +27,7 @@ pub fn fits(case: &Case) -> bool {
 }
 
 /// Runs the form that fits.
-pub fn run(case: &Case) -> Outcome {
+pub(crate) fn run(case: &Case) -> Outcome {
     if case.has("waiters") {
         return several(case);
     }

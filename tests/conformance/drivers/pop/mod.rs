@@ -1,6 +1,6 @@
 //! Drivers for the POP cases.
 
-pub mod long_polling;
-pub mod order_info;
-pub mod ordered;
-pub mod retry;
+pub(crate) mod long_polling;
+pub(crate) mod order_info;
+pub(crate) mod ordered;
+pub(crate) mod retry;

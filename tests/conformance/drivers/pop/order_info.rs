@@ -174,7 +174,7 @@ fn start(case: &Case, invisible_ms: Ms) -> Result<Play, Trouble> {
 }
 
 /// One pop, then the steps of `when`.
-pub fn one_pop(case: &Case) -> Outcome {
+pub(crate) fn one_pop(case: &Case) -> Outcome {
     let mut play = start(case, 30_000)?;
     let own = case.get("attemptId").and_then(attempt);
     play.pop_in(0, offsets(case.value("pop")?)?, own);
@@ -234,7 +234,7 @@ pub fn one_pop(case: &Case) -> Outcome {
 }
 
 /// Several pops: how often each message was delivered before.
-pub fn pops(case: &Case) -> Outcome {
+pub(crate) fn pops(case: &Case) -> Outcome {
     let mut play = start(case, 1)?;
     let (mut queue, mut by) = (Vec::new(), Vec::new());
     for entry in case.list("pops")? {
@@ -253,7 +253,7 @@ pub fn pops(case: &Case) -> Outcome {
 }
 
 /// Pops of two queues, in rounds.
-pub fn two_queues(case: &Case) -> Outcome {
+pub(crate) fn two_queues(case: &Case) -> Outcome {
     let mut play = start(case, 1)?;
     let mut answer = Answer::new();
     for (queue, name) in [(0, "q0"), (1, "q1")] {
@@ -268,7 +268,7 @@ pub fn two_queues(case: &Case) -> Outcome {
 }
 
 /// Records that survive a restart, since the broker cleans the table before it persists it.
-pub fn clean(case: &Case) -> Outcome {
+pub(crate) fn clean(case: &Case) -> Outcome {
     let mut left = Vec::new();
     for name in case.texts("cases")? {
         let mut plan = Plan::newest(1);
@@ -297,7 +297,7 @@ pub fn clean(case: &Case) -> Outcome {
 }
 
 /// A record of an old file, which has no invisible time.
-pub fn old_record(case: &Case) -> Outcome {
+pub(crate) fn old_record(case: &Case) -> Outcome {
     let mut play = start(case, case.int("request_invisible")?)?;
     let invisible_ms = case.peek("invisible").and_then(Value::as_i64);
     let taken = Taken {

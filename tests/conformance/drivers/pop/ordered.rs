@@ -22,7 +22,7 @@ use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.says("autoClean"), run: order_info::clean },
     Form { fits: |c| c.has("old"), run: order_info::old_record },
     Form { fits: |c| c.has("q0") && c.has("q1"), run: order_info::two_queues },

@@ -12,7 +12,7 @@ use crate::suite::support::pop_stage::{Plan, PopRun};
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.has("put") || c.has("rePutTimes"), run: put_fails },
     Form { fits: |c| c.has("message") && c.says("revive"), run: revive },
     Form { fits: |c| c.has("popTime") && c.has("invisible"), run: idle },

@@ -13,7 +13,7 @@ use crate::suite::support::stage::{Script, Stage, JOINER, OWNER};
 use crate::suite::support::version::release_of;
 
 /// Fails unless the instants are `first + period k`, as in `11000 + 1000 k`, from the first on.
-pub fn check_grid(text: &str, seen: &[Ms]) -> Result<(), Trouble> {
+pub(crate) fn check_grid(text: &str, seen: &[Ms]) -> Result<(), Trouble> {
     let plain = text.split('(').next().unwrap_or_default();
     let (first, step) = plain.split_once('+').unwrap_or(("", plain));
     let first = first.trim();
@@ -65,7 +65,7 @@ fn owner_of(case: &Case) -> Result<Owner, Trouble> {
 }
 
 /// Answers a case in which B registers while A owns the queue.
-pub fn joins(case: &Case) -> Outcome {
+pub(crate) fn joins(case: &Case) -> Outcome {
     let version = release_of(case)?;
     let registers_ms = case.int("B_registers")?;
     let notified_ms = case.int_or("A_notified", registers_ms)?;
@@ -194,7 +194,7 @@ fn observe(case: &Case, run: &Run, registers_ms: Ms) -> Outcome {
 }
 
 /// A queue is allocated back to its old owner before that owner could release it.
-pub fn bounce(case: &Case) -> Outcome {
+pub(crate) fn bounce(case: &Case) -> Outcome {
     case.only_if("queue_dropped_and_pending", true)?;
     case.only_if("allocated_back", true)?;
     let last_pull_ms = case.int("last_pull")?;
@@ -252,7 +252,7 @@ pub fn bounce(case: &Case) -> Outcome {
 }
 
 /// A listener call is running when its queue is dropped, and ends.
-pub fn late_result(case: &Case) -> Outcome {
+pub(crate) fn late_result(case: &Case) -> Outcome {
     let (from_ms, to_ms, dropped_ms) = if case.has("listener") {
         match case.ints("listener")?[..] {
             [from, to] => (from, to, case.int("dropped_at")?),

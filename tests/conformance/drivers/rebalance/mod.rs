@@ -1,8 +1,8 @@
 //! Queue allocation. Joining, leaving and handovers are in the submodules.
 
-pub mod handover;
-pub mod shutdown;
-pub mod startup;
+pub(crate) mod handover;
+pub(crate) mod shutdown;
+pub(crate) mod startup;
 
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::base::listener::ListenerKind;
@@ -20,7 +20,7 @@ use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.says("allocat") && c.has("queues") && c.has("consumers"), run: allocation },
     Form { fits: |c| c.when == "allocate" && c.has("cid"), run: stranger },
     Form { fits: |c| c.when == "allocate" && (c.has("mqAll") || c.has("cidAll")), run: refused },

@@ -15,7 +15,7 @@ use crate::suite::support::version::release_of;
 const LONG_MS: Ms = 5_000;
 
 /// A listener call is running when `shutdown()` is called; another member takes the queue over.
-pub fn stops(case: &Case) -> Outcome {
+pub(crate) fn stops(case: &Case) -> Outcome {
     case.only_if("listener_ignores_interrupt", true)?;
     // Simulated listeners ignore an interrupt and keep running.
     let running = case.flag_or("listener_running", true)?;

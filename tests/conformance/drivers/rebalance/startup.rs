@@ -26,7 +26,7 @@ fn listener_of(case: &Case) -> Result<ListenerKind, Trouble> {
 }
 
 /// A consumer starts on a topic, alone.
-pub fn starts(case: &Case) -> Outcome {
+pub(crate) fn starts(case: &Case) -> Outcome {
     case.only_if("other_members", 0)?;
     let created_ms = case.int("created_at")?;
     let mut stage = Stage::with(release_of(case)?, 1, 1, listener_of(case)?);
@@ -101,7 +101,7 @@ impl OldQueue {
 }
 
 /// The first pull asks for an offset that is gone: one column for each client.
-pub fn corrected(case: &Case) -> Outcome {
+pub(crate) fn corrected(case: &Case) -> Outcome {
     case.only_if("group_offset", Value::Null)?;
     let old = OldQueue {
         min: case.int("min")?,
@@ -147,7 +147,7 @@ pub fn corrected(case: &Case) -> Outcome {
 }
 
 /// A message is stored between the rebalance round and the first pull.
-pub fn start_offset(case: &Case) -> Outcome {
+pub(crate) fn start_offset(case: &Case) -> Outcome {
     case.only_if("group_offset", Value::Null)?;
     let old = OldQueue {
         min: case.int("min")?,

@@ -16,7 +16,7 @@ use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// The forms of this area that need a gRPC consumer or a proxy.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.says("erase FIFO message"), run: erase },
     Form {
         fits: |c| c.says("forward to DLQ keeps failing") || c.has("dlq_response"),

@@ -45,7 +45,7 @@ fn with_message(case: &Case) -> Result<(Run, Record), Trouble> {
 }
 
 /// A CONSUMER_SEND_MSG_BACK request for a message with the given retry count.
-pub fn send_back(case: &Case) -> Outcome {
+pub(super) fn send_back(case: &Case) -> Outcome {
     let (mut run, record) = with_message(case)?;
     let record = Record { reconsume_times: case.number("reconsumeTimes")?, ..record };
     let (_, offset) = Rc::make_mut(&mut run.world.brokers[0]).store.append(record, 0);
@@ -61,7 +61,7 @@ pub fn send_back(case: &Case) -> Outcome {
 }
 
 /// A normal send to the group's retry topic.
-pub fn normal_send(case: &Case) -> Outcome {
+pub(super) fn normal_send(case: &Case) -> Outcome {
     case.only_if("topic", format!("%RETRY%{GROUP}"))?;
     let (mut run, record) = with_message(case)?;
     if case.flag_or("group_has_unexpired_lock", false)? {
@@ -79,7 +79,7 @@ pub fn normal_send(case: &Case) -> Outcome {
 }
 
 /// An orderly consumer sends back a message that has reached the retry limit.
-pub fn orderly_exhausted(case: &Case) -> Outcome {
+pub(super) fn orderly_exhausted(case: &Case) -> Outcome {
     let version = version_of(case, "broker")?;
     if version_of(case, "client")? != version {
         return Trouble::unsupported("different releases of client and broker");

@@ -1,8 +1,8 @@
 //! Send-back, suspension and the limit of attempts.
 
-pub mod grpc;
+pub(crate) mod grpc;
 mod landing;
-pub mod policy;
+pub(crate) mod policy;
 
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::base::listener::{ListenerKind, Outcome as Listener};
@@ -18,7 +18,7 @@ use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.says("nextDelayDuration"), run: policy::server_wait },
     Form { fits: |c| c.says("getNextAttemptDelay"), run: policy::client_wait },
     Form { fits: |c| c.says("getRetryPolicy"), run: policy::group_policy },

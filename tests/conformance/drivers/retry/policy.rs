@@ -11,7 +11,7 @@ use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::pop_stage::Plan;
 
 /// The wait of broker and proxy after so many failures.
-pub fn server_wait(case: &Case) -> Outcome {
+pub(crate) fn server_wait(case: &Case) -> Outcome {
     let policy = match case.text("policy")? {
         "customized default" => RetryPolicy::Customized(CustomizedRetryPolicy::default()),
         "exponential default 5s,x2,2h" => {
@@ -31,7 +31,7 @@ pub fn server_wait(case: &Case) -> Outcome {
 }
 
 /// The wait of a gRPC client after an attempt.
-pub fn client_wait(case: &Case) -> Outcome {
+pub(crate) fn client_wait(case: &Case) -> Outcome {
     let policy = if case.has("durations_s") {
         let waits = case.ints("durations_s")?.iter().map(|s| s * 1_000).collect();
         let Some(policy) = CustomizedRetryPolicy::new(waits) else {
@@ -59,7 +59,7 @@ pub fn client_wait(case: &Case) -> Outcome {
 }
 
 /// The policy that a group gets.
-pub fn group_policy(case: &Case) -> Outcome {
+pub(crate) fn group_policy(case: &Case) -> Outcome {
     let kind = match case.text("type")? {
         "EXPONENTIAL" => PolicyKind::Exponential,
         "CUSTOMIZED" => PolicyKind::Customized,
@@ -83,7 +83,7 @@ pub fn group_policy(case: &Case) -> Outcome {
 }
 
 /// The settings that a gRPC consumer receives from the proxy.
-pub fn settings(case: &Case) -> Outcome {
+pub(crate) fn settings(case: &Case) -> Outcome {
     let mut plan = Plan::newest(1);
     plan.set(PopSetting::RetryMaxTimes(case.number("retryMaxTimes")?));
     plan.set(PopSetting::Backoff(backoff_of(case)?)).start(0, "c", GrpcKind::Push);

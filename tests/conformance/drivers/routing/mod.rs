@@ -1,6 +1,6 @@
 //! Queue choice: hashes, selectors, round robin, the effect of a changed queue count.
 
-pub mod queue_ids;
+pub(crate) mod queue_ids;
 mod sends;
 
 use lockstep_sim::rules::routing::{
@@ -15,7 +15,7 @@ use crate::suite::support::case::{Case, Trouble};
 use crate::suite::Form;
 
 /// The forms of this area.
-pub const FORMS: &[Form] = &[
+pub(crate) const FORMS: &[Form] = &[
     Form { fits: |c| c.says("grpc client picks candidate queue"), run: sip_candidate },
     Form { fits: |c| c.says("proxy picks the stored queue"), run: sends::proxy_stored },
     Form { fits: |c| c.says("abs-hash-mod"), run: abs_mod },

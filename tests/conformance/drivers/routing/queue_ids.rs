@@ -27,7 +27,7 @@ fn answer(case: &Case, accepts: impl Fn(Version) -> Result<bool, Trouble>) -> Ou
 }
 
 /// A message is sent to a queue id.
-pub fn send(case: &Case) -> Outcome {
+pub(crate) fn send(case: &Case) -> Outcome {
     answer(case, |version| accepts_send(case, version))
 }
 
@@ -46,7 +46,7 @@ fn accepts_send(case: &Case, version: Version) -> Result<bool, Trouble> {
 }
 
 /// A consumer pulls a queue that it was allocated before the topic got its queue counts.
-pub fn pull(case: &Case) -> Outcome {
+pub(crate) fn pull(case: &Case) -> Outcome {
     answer(case, |version| accepts_pull(case, version))
 }
 
@@ -87,7 +87,7 @@ const LEARNING: [(&str, usize); 8] = [
 
 /// A topic gets more queues while a consumer runs: when does the consumer learn it, when does it act
 /// on it, when does it read the new queues?
-pub fn propagation(case: &Case) -> Outcome {
+pub(crate) fn propagation(case: &Case) -> Outcome {
     let key = |words: &[&str]| {
         let whole = |key: &&str| case.peek(key).is_some_and(serde_json::Value::is_i64);
         case.given_keys().filter(whole).find(|key| words.iter().any(|word| key.contains(word)))

@@ -20,14 +20,14 @@ fn through_proxy(groups: &[&str], n: u16) -> Result<Sent, Trouble> {
 }
 
 /// The queue in which the proxy stores a message group, for several queue counts.
-pub fn proxy_stored(case: &Case) -> Outcome {
+pub(super) fn proxy_stored(case: &Case) -> Outcome {
     let group = case.text("group")?;
     case.must_be("java_hash", java_hash(group))?;
     per_count(case, |n| Ok(through_proxy(&[group], n)?.queues().first().copied().into()))
 }
 
 /// The queues in which the proxy stores message groups. The client's own choice may differ.
-pub fn proxy_selects(case: &Case) -> Outcome {
+pub(super) fn proxy_selects(case: &Case) -> Outcome {
     let groups = if case.has("groups") { case.texts("groups")? } else { vec![case.text("group")?] };
     let sent = through_proxy(&groups, case.number("n")?)?;
     case.must_be("client_queue_id", sent.candidates().first().copied())?;
@@ -40,7 +40,7 @@ pub fn proxy_selects(case: &Case) -> Outcome {
 }
 
 /// The routing of repeated requests that each hold several messages of one message group.
-pub fn several_messages(case: &Case) -> Outcome {
+pub(super) fn several_messages(case: &Case) -> Outcome {
     const QUEUES: u16 = 4;
     let (count, group): (u32, _) = (case.number("messages")?, case.text("group")?);
     let mut sender = Sender::grpc(TopicType::Fifo, QUEUES);
@@ -57,7 +57,7 @@ pub fn several_messages(case: &Case) -> Outcome {
 }
 
 /// The proxy's round robin over four messages without a message group.
-pub fn select_one(case: &Case) -> Outcome {
+pub(super) fn select_one(case: &Case) -> Outcome {
     let mut sender = Sender::grpc(TopicType::Normal, case.number("n")?);
     (0..4).for_each(|_| sender.send(None));
     match sender.run()?.queues()[..] {
@@ -69,7 +69,7 @@ pub fn select_one(case: &Case) -> Outcome {
 }
 
 /// A selector that takes an id modulo the queue count.
-pub fn plain_modulo(case: &Case) -> Outcome {
+pub(super) fn plain_modulo(case: &Case) -> Outcome {
     let n: u16 = case.number("n")?;
     let mut answer = Answer::new();
     let mut indexes = Vec::new();
@@ -88,7 +88,7 @@ pub fn plain_modulo(case: &Case) -> Outcome {
 }
 
 /// The waits between the attempts of a send that the proxy keeps rejecting.
-pub fn throttled(case: &Case) -> Outcome {
+pub(super) fn throttled(case: &Case) -> Outcome {
     let code = match case.flag_or("throttled", false)? {
         true => GrpcCode::TooManyRequests,
         false => GrpcCode::InternalServerError,

@@ -2,7 +2,8 @@
 //! form.
 
 /// The releases that the check can run, oldest first.
-pub const RELEASES: [&str; 7] = ["4.9.7", "5.0.0", "5.1.1", "5.1.4", "5.2.0", "5.3.3", "5.5.0"];
+pub(super) const RELEASES: [&str; 7] =
+    ["4.9.7", "5.0.0", "5.1.1", "5.1.4", "5.2.0", "5.3.3", "5.5.0"];
 
 /// Those whose proxy is published as a Maven artifact.
 const PROXY_RELEASES: [&str; 3] = ["5.2.0", "5.3.3", "5.5.0"];
@@ -12,7 +13,7 @@ const GRPC_CLIENTS: [&str; 2] = ["5.0.8", "5.2.2"];
 
 /// The place where the code of a section belongs.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Target {
+pub(super) struct Target {
     /// The name in the record and in the driver.
     pub name: &'static str,
     /// The section's first line, up to the releases.
@@ -25,16 +26,16 @@ const fn target(name: &'static str, heading: &'static str) -> Target {
 }
 
 /// `mqadmin` commands.
-pub const SHELL: Target = target("shell", "# Shell, RocketMQ ");
+pub(super) const SHELL: Target = target("shell", "# Shell, RocketMQ ");
 /// Settings of the name server.
-pub const NAME_SERVER: Target = target("namesrv.conf", "# namesrv.conf, RocketMQ ");
+pub(super) const NAME_SERVER: Target = target("namesrv.conf", "# namesrv.conf, RocketMQ ");
 /// Settings of the proxy.
-pub const PROXY: Target = Target {
+pub(super) const PROXY: Target = Target {
     runnable: &PROXY_RELEASES,
     ..target("rmq-proxy.json", "// rmq-proxy.json, RocketMQ ")
 };
 /// Java for the gRPC client, which has versions of its own.
-pub const GRPC_JAVA: Target =
+pub(super) const GRPC_JAVA: Target =
     Target { runnable: &GRPC_CLIENTS, ..target("grpc-java", "// Java, gRPC client ") };
 
 static TARGETS: [Target; 8] = [
@@ -50,7 +51,7 @@ static TARGETS: [Target; 8] = [
 
 /// A heading and the lines up to the next one.
 #[derive(Debug)]
-pub struct Section<'a> {
+pub(super) struct Section<'a> {
     /// The place where the code belongs.
     pub target: &'static Target,
     /// The releases as the heading names them.
@@ -62,7 +63,7 @@ pub struct Section<'a> {
 }
 
 /// Returns the sections of a block, or the reason why it cannot be checked.
-pub fn sections(code: &str) -> Result<Vec<Section<'_>>, String> {
+pub(super) fn sections(code: &str) -> Result<Vec<Section<'_>>, String> {
     let mut sections: Vec<Section<'_>> = Vec::new();
     for line in code.lines() {
         let heading = TARGETS.iter().find_map(|t| Some((t, line.strip_prefix(t.heading)?)));

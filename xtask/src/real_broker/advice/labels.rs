@@ -16,7 +16,7 @@ const READ_ONLY: [&str; 5] =
 const SHELL_SYNTAX: &str = ";&|<>()$`'\"\\!";
 
 /// Returns what a block and its advice, in English and Chinese, must change.
-pub fn faults(sections: &[Section<'_>], advice: [&str; 2]) -> Vec<String> {
+pub(super) fn faults(sections: &[Section<'_>], advice: [&str; 2]) -> Vec<String> {
     let mut faults = Vec::new();
     let mut require = |texts: [&str; 2]| {
         for (advice, text) in advice.iter().zip(texts) {

@@ -20,7 +20,7 @@ use super::java::{self, Driver};
 use crate::{paths, Error, Result};
 
 /// Runs the checks, one release at a time, and updates the record after each release.
-pub fn check(args: &[&str]) -> Result<ExitCode> {
+pub(crate) fn check(args: &[&str]) -> Result<ExitCode> {
     let only_changed = match args {
         [] => false,
         ["--changed"] => true,

@@ -9,13 +9,13 @@ use crate::real_broker::entries;
 use crate::{paths, Error, Result};
 
 /// Returns the path of a file in the folder of the promises, the faulty blocks and the record.
-pub fn data_file(name: &str) -> PathBuf {
+pub(super) fn data_file(name: &str) -> PathBuf {
     paths::root().join("tests/data/real_broker/advice").join(name)
 }
 
 /// The input of the driver. Lessons with the same block share a job.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Job {
+pub(super) struct Job {
     /// The place where the code belongs.
     pub target: &'static Target,
     /// The RocketMQ release or gRPC client version.
@@ -30,7 +30,7 @@ pub struct Job {
 
 /// One section of one block on one release.
 #[derive(Debug)]
-pub struct Check {
+pub(super) struct Check {
     /// The name of the lesson file, without its extension.
     pub lesson: String,
     /// The task that the Java driver runs for this check.
@@ -42,7 +42,7 @@ pub struct Check {
 
 impl Check {
     /// Returns the line that the record has once the check gave the required result.
-    pub fn record_line(&self) -> String {
+    pub(super) fn record_line(&self) -> String {
         let Self { lesson, digest, job, .. } = self;
         let result = match &self.rejection {
             Some(text) => format!("rejected: {text}"),
@@ -52,13 +52,13 @@ impl Check {
     }
 
     /// Returns whether the driver's result, which is empty for a pass, is the required one.
-    pub fn accepts(&self, failure: &str) -> bool {
+    pub(super) fn accepts(&self, failure: &str) -> bool {
         self.rejection.as_ref().map_or(failure.is_empty(), |text| failure.contains(text))
     }
 }
 
 /// Returns every check, or all faults in the form of the blocks.
-pub fn checks() -> Result<Vec<Check>> {
+pub(super) fn checks() -> Result<Vec<Check>> {
     let promises = fs::read_to_string(data_file("promises.txt"))?;
     let mut files = entries(&paths::root().join("www/lessons"))?;
     files.retain(|file| file.extension().is_some_and(|extension| extension == "scn"));
@@ -84,10 +84,10 @@ pub fn checks() -> Result<Vec<Check>> {
     Err(Error(format!("{}\nSee docs/writing-lessons.md#in-practice.", faults.join("\n"))))
 }
 
-pub type Checks = std::result::Result<Vec<Check>, String>;
+pub(super) type Checks = std::result::Result<Vec<Check>, String>;
 
 /// Returns the checks of a lesson file.
-pub fn of_lesson(name: &str, text: &str, promises: &str) -> Checks {
+pub(super) fn of_lesson(name: &str, text: &str, promises: &str) -> Checks {
     let code = lesson::code(text);
     let sections = block::sections(&code)?;
     match &labels::faults(&sections, lesson::advice(text))[..] {
@@ -97,7 +97,7 @@ pub fn of_lesson(name: &str, text: &str, promises: &str) -> Checks {
 }
 
 /// Returns the checks of a block that starts with its name.
-pub fn of_remedy(entry: &str, promises: &str) -> Checks {
+pub(super) fn of_remedy(entry: &str, promises: &str) -> Checks {
     let (name, code) = entry.split_once('\n').ok_or("expected code after `== NAME`")?;
     of_sections(name, &block::sections(code.trim_end())?, promises)
 }

@@ -14,22 +14,22 @@ const HEADER: &str = "\
 ";
 
 /// The lines of the record.
-pub struct Record(BTreeSet<String>);
+pub(super) struct Record(BTreeSet<String>);
 
 impl Record {
     /// Reads the record.
-    pub fn read() -> Result<Self> {
+    pub(super) fn read() -> Result<Self> {
         let text = fs::read_to_string(data_file(FILE))?;
         Ok(Self(text.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect()))
     }
 
     /// Returns whether this version of the block gave the required result.
-    pub fn has(&self, check: &Check) -> bool {
+    pub(super) fn has(&self, check: &Check) -> bool {
         self.0.contains(&check.record_line())
     }
 
     /// Stores whether a check gave the required result.
-    pub fn set(&mut self, check: &Check, as_required: bool) {
+    pub(super) fn set(&mut self, check: &Check, as_required: bool) {
         if as_required {
             self.0.insert(check.record_line());
         } else {
@@ -38,7 +38,7 @@ impl Record {
     }
 
     /// Writes the record, without the lines that belong to none of `checks`.
-    pub fn write(&self, checks: &[Check]) -> Result {
+    pub(super) fn write(&self, checks: &[Check]) -> Result {
         let lines = checks.iter().filter(|check| self.has(check)).map(|c| c.record_line() + "\n");
         Ok(fs::write(data_file(FILE), HEADER.to_owned() + &lines.collect::<String>())?)
     }

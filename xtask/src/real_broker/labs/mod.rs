@@ -22,7 +22,7 @@ use crate::{paths, Error, Result};
 const IN_NAMESPACE: &str = "--in-namespace";
 
 /// Checks both labs, and writes the record if every check passes.
-pub fn check(args: &[&str]) -> Result {
+pub(crate) fn check(args: &[&str]) -> Result {
     let lockstep = match args {
         [] => None,
         ["--lockstep", program] => Some(path::absolute(program)?),

@@ -19,7 +19,7 @@ use super::{Change, Counterfactual, Effect};
 use crate::status::Explanation;
 
 /// Virtual time for which a branch is simulated beyond the current time, in ms.
-pub const HORIZON_MS: Ms = 600_000;
+pub(crate) const HORIZON_MS: Ms = 600_000;
 /// Maximum number of events simulated in a branch. A later effect counts as not occurring.
 pub const MAX_BRANCH_EVENTS: u32 = 60_000;
 

@@ -30,7 +30,7 @@ pub(super) enum Place {
 
 impl Place {
     /// Writes the option that gives this place a value.
-    pub fn option(self, value: &str) -> String {
+    pub(crate) fn option(self, value: &str) -> String {
         match self {
             Self::After(words) => format!("{words} {value}"),
             Self::Before(noun) if value == "1" => format!("1 {}", noun.trim_end_matches('s')),
@@ -52,7 +52,7 @@ pub(super) struct Declaration<'a> {
 }
 
 impl<'a> Declaration<'a> {
-    pub fn of(line: &'a str) -> Option<Self> {
+    pub(crate) fn of(line: &'a str) -> Option<Self> {
         let lexed = lex(line, false);
         let tokens = &lexed.tokens;
         let (fixed, sets) = shape(tokens)?;
@@ -65,7 +65,7 @@ impl<'a> Declaration<'a> {
     }
 
     /// Returns the value at a place, if the statement gives one.
-    pub fn get(&self, place: Place) -> Option<&'a str> {
+    pub(crate) fn get(&self, place: Place) -> Option<&'a str> {
         let value = match self.head_range(place) {
             Some(range) => self.line[range].trim(),
             None => self.options.iter().rev().find_map(|option| self.value(option, place))?,
@@ -74,7 +74,7 @@ impl<'a> Declaration<'a> {
     }
 
     /// Returns the line with `value` at a place.
-    pub fn with(&self, place: Place, value: &str) -> String {
+    pub(crate) fn with(&self, place: Place, value: &str) -> String {
         if let Some(range) = self.head_range(place) {
             let gap = if range.is_empty() { " " } else { "" };
             return self.splice(range, &format!("{gap}{value}"));
@@ -99,7 +99,7 @@ impl<'a> Declaration<'a> {
     }
 
     /// Returns the line without the option at a place.
-    pub fn without(&self, place: Place) -> String {
+    pub(crate) fn without(&self, place: Place) -> String {
         let mut line = self.line.to_owned();
         for (index, option) in self.options.iter().enumerate().rev() {
             if self.value(option, place).is_some() {

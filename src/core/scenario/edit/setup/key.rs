@@ -207,7 +207,7 @@ impl SetupKey {
     }
 
     /// Whether RocketMQ applies a new value without a restart.
-    pub fn is_live(self) -> bool {
+    pub(crate) fn is_live(self) -> bool {
         matches!(
             self,
             Self::Queues

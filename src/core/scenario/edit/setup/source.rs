@@ -29,17 +29,17 @@ pub(super) struct Entry<'a> {
 }
 
 impl<'a> Entry<'a> {
-    pub fn get(&self, place: Place) -> Option<&'a str> {
+    pub(crate) fn get(&self, place: Place) -> Option<&'a str> {
         Declaration::of(&self.line.text)?.get(place)
     }
 
     /// Returns the property that this statement sets, unless it does so as an option.
-    pub fn property(&self) -> Option<Property> {
+    pub(crate) fn property(&self) -> Option<Property> {
         self.action.property()
     }
 
     /// Whether this rule makes every message fail, or succeed, for exactly this consumer group.
-    pub fn is_rule_of(&self, name: &str) -> bool {
+    pub(crate) fn is_rule_of(&self, name: &str) -> bool {
         matches!(self.action, Action::Handle {
             labels: None, client: None, handle_ms: None, group: Some(group),
             outcome: Some(Outcome::Later | Outcome::Exception | Outcome::Success), ..
@@ -47,7 +47,7 @@ impl<'a> Entry<'a> {
     }
 
     /// Whether this rule makes the listener fail and belongs to no consumer group's settings.
-    pub fn is_failure_rule(&self) -> bool {
+    pub(crate) fn is_failure_rule(&self) -> bool {
         matches!(self.action, Action::Handle { outcome: Some(Outcome::Later | Outcome::Exception), group, .. }
             if group.as_ref().is_none_or(|group| !self.is_rule_of(&group.value)))
     }
@@ -81,13 +81,13 @@ pub(super) fn checked(text: &str) -> Result<Program, SetupError> {
 }
 
 impl<'a> Source<'a> {
-    pub fn of(original: &'a str) -> Result<Self, SetupError> {
+    pub(crate) fn of(original: &'a str) -> Result<Self, SetupError> {
         let program = checked(original)?;
         Ok(Self { original, tree: parse(&normalize(original)).scenario, program })
     }
 
     /// Returns the declarations and timed statements in source order.
-    pub fn entries(&self) -> impl Iterator<Item = Entry<'_>> {
+    pub(crate) fn entries(&self) -> impl Iterator<Item = Entry<'_>> {
         self.tree.statements().filter_map(|(line, statement)| match statement {
             Statement::Do(at_ms, action) => Some(Entry { line, at_ms: *at_ms, action }),
             _ => None,
@@ -95,14 +95,14 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the declarations and timed statements in time order.
-    pub fn timeline(&self) -> Vec<Entry<'_>> {
+    pub(crate) fn timeline(&self) -> Vec<Entry<'_>> {
         let mut entries: Vec<_> = self.entries().collect();
         entries.sort_by_key(|entry| (entry.at_ms, first_word(&entry.line.text) == "at"));
         entries
     }
 
     /// Returns the statement that declares an item.
-    pub fn declaration(&self, item: &SetupItem) -> Result<Entry<'_>, SetupError> {
+    pub(crate) fn declaration(&self, item: &SetupItem) -> Result<Entry<'_>, SetupError> {
         let found = match item {
             SetupItem::Rule(index) => self.entries().filter(Entry::is_failure_rule).nth(*index),
             item => self.entries().find(|entry| declared(entry.action).as_ref() == Some(item)),
@@ -111,7 +111,7 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the line that holds a setting of the run.
-    pub fn run_setting(&self, key: SetupKey) -> Option<&Line> {
+    pub(crate) fn run_setting(&self, key: SetupKey) -> Option<&Line> {
         let is_key = |name: &Name| key.descriptor().is_some_and(|own| own.name == name.value);
         let holds = |statement: &Statement| match statement {
             Statement::Model(_) => key == SetupKey::Version,
@@ -131,27 +131,27 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the names of the topics.
-    pub fn topics(&self) -> Vec<&str> {
+    pub(crate) fn topics(&self) -> Vec<&str> {
         let topic = |entry: Entry<'_>| matches!(entry.action, Action::Topic { .. });
         let topics = self.entries().filter(|entry| topic(*entry));
         topics.filter_map(|entry| name(entry.action)).collect()
     }
 
     /// Returns the statements that add a broker at the start.
-    pub fn added_brokers(&self) -> Vec<Entry<'_>> {
+    pub(crate) fn added_brokers(&self) -> Vec<Entry<'_>> {
         self.entries()
             .filter(|e| e.at_ms == 0 && matches!(e.action, Action::AddBroker { .. }))
             .collect()
     }
 
     /// Returns the declarations of a consumer group's consumers.
-    pub fn consumers(&self, of: &str) -> Vec<Entry<'_>> {
+    pub(crate) fn consumers(&self, of: &str) -> Vec<Entry<'_>> {
         let is_member = |entry: &Entry<'_>| matches!(entry.action, Action::Consumer { group, .. } if group.value == of);
         self.entries().filter(is_member).collect()
     }
 
     /// Returns `prefix1`, `prefix2`, ..., skipping the words that the source uses.
-    pub fn free_names(&self, prefix: &'static str) -> impl Iterator<Item = String> + '_ {
+    pub(crate) fn free_names(&self, prefix: &'static str) -> impl Iterator<Item = String> + '_ {
         let mut words: Vec<String> = Vec::new();
         for entry in self.entries() {
             // The message C3 does not take the name c3.
@@ -166,12 +166,12 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the number of the last declaration or timed statement, or else of the last line.
-    pub fn last_entry(&self) -> u32 {
+    pub(crate) fn last_entry(&self) -> u32 {
         self.entries().last().map_or(self.tree.lines.len() as u32, |entry| entry.line.number)
     }
 
     /// Inserts a declaration below the last one with the same keyword, or else below the last one.
-    pub fn declare(&self, keyword: &str, rest: &str) -> LineEdit {
+    pub(crate) fn declare(&self, keyword: &str, rest: &str) -> LineEdit {
         let word = |entry: &Entry<'_>| first_word(&entry.line.text).to_owned();
         let same = self.entries().filter(|entry| word(entry) == keyword).last();
         let above = same.or_else(|| self.entries().filter(|entry| word(entry) != "at").last());
@@ -180,7 +180,7 @@ impl<'a> Source<'a> {
     }
 
     /// Writes a statement with its second word in the column that the first declaration uses.
-    pub fn aligned(&self, keyword: &str, rest: &str) -> String {
+    pub(crate) fn aligned(&self, keyword: &str, rest: &str) -> String {
         let first = self.entries().next().map_or("", |entry| &entry.line.text);
         let column = lex(first, false).tokens.get(1).map_or(0, |token| token.start);
         let is_aligned = column > first_word(first).len() + 1;
@@ -189,13 +189,13 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the source with the edits made, if it is still valid.
-    pub fn edited(&self, edits: &[LineEdit]) -> Result<String, SetupError> {
+    pub(crate) fn edited(&self, edits: &[LineEdit]) -> Result<String, SetupError> {
         let text = self.unchecked(edits);
         checked(&text).map(|_| text)
     }
 
     /// Returns the source with the edits made.
-    pub fn unchecked(&self, edits: &[LineEdit]) -> String {
+    pub(crate) fn unchecked(&self, edits: &[LineEdit]) -> String {
         let eol = if self.original.contains("\r\n") { "\r\n" } else { "\n" };
         let mut text = String::new();
         let insert = |text: &mut String, below: u32| {

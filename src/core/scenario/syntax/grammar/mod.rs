@@ -160,7 +160,7 @@ pub(crate) struct Compiled {
 
 impl Compiled {
     /// Returns the literal keyword that starts the form, if any.
-    pub fn first_word(&self) -> Option<&'static str> {
+    pub(crate) fn first_word(&self) -> Option<&'static str> {
         match self.elems.first() {
             Some(Elem::Word(word)) => Some(word),
             _ => None,
@@ -181,7 +181,7 @@ pub(crate) struct Grammar {
 
 impl Grammar {
     /// Returns the grammar, compiling it on first use.
-    pub fn get() -> &'static Grammar {
+    pub(crate) fn get() -> &'static Grammar {
         static GRAMMAR_COMPILED: OnceLock<Grammar> = OnceLock::new();
         GRAMMAR_COMPILED.get_or_init(|| {
             let of = |sections: &[&str]| sections.iter().flat_map(|name| compile(name)).collect();
@@ -212,7 +212,7 @@ impl Grammar {
     }
 
     /// Returns the forms of an option set.
-    pub fn options(&self, set: &str) -> &[Compiled] {
+    pub(crate) fn options(&self, set: &str) -> &[Compiled] {
         self.sections.iter().find(|(name, _)| *name == set).map_or(&[], |(_, forms)| forms)
     }
 }

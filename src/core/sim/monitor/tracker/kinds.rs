@@ -18,7 +18,7 @@ pub(super) struct Kinds {
 
 impl Kinds {
     /// Returns the first message of each kind in `shared`, in creation order.
-    pub fn firsts(&mut self, shared: &Shared) -> Vec<MsgId> {
+    pub(crate) fn firsts(&mut self, shared: &Shared) -> Vec<MsgId> {
         let count = shared.messages.len() as u32;
         for msg in (self.scanned..count).map(MsgId) {
             let message = shared.message(msg);

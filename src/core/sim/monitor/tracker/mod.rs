@@ -28,7 +28,7 @@ use crate::world::World;
 
 /// Tracks the guarantees of a run.
 #[derive(Clone, Debug, Default)]
-pub struct GuaranteeMonitor {
+pub(crate) struct GuaranteeMonitor {
     stored: Vec<Option<Stored>>,
     /// By topic and message group, because order is guaranteed only within a topic.
     series: Vec<Vec<Option<Series>>>,
@@ -65,7 +65,7 @@ pub struct GuaranteeMonitor {
 
 impl GuaranteeMonitor {
     /// Returns the results up to and including `event`.
-    pub fn until(&self, event: u32) -> MonitorView<'_> {
+    pub(crate) fn until(&self, event: u32) -> MonitorView<'_> {
         MonitorView::new(self, event)
     }
 
@@ -83,7 +83,7 @@ impl GuaranteeMonitor {
     }
 
     /// Processes a fact that has just been recorded.
-    pub fn observe(&mut self, world: &World, record: &FactRecord) {
+    pub(crate) fn observe(&mut self, world: &World, record: &FactRecord) {
         match record.fact {
             Fact::MessageStored { msg, queue, offset, kind } => {
                 self.on_stored(world, record, msg, (queue, offset), kind);

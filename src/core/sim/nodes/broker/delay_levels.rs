@@ -39,7 +39,7 @@ pub struct DelayService {
 
 impl DelayService {
     /// The service of a broker that starts with a table.
-    pub fn new(table: DelayTable) -> Self {
+    pub(crate) fn new(table: DelayTable) -> Self {
         Self {
             table,
             cursors: BTreeMap::new(),
@@ -54,7 +54,7 @@ impl DelayService {
 }
 
 /// Queue of a delay level on a broker.
-pub fn level_queue(broker: &Broker, level: u8) -> MessageQueue {
+pub(crate) fn level_queue(broker: &Broker, level: u8) -> MessageQueue {
     let id = level_to_queue(i32::from(level.max(1))) as u16;
     MessageQueue { topic: SCHEDULE_TOPIC, broker: broker.id, id }
 }

@@ -120,7 +120,7 @@ impl LockTable {
     }
 
     /// Shifts all lock timestamps after a change of the broker's clock.
-    pub fn shift(&mut self, by_ms: Ms) {
+    pub(crate) fn shift(&mut self, by_ms: Ms) {
         for lock in self.0.values_mut() {
             lock.last_update_ms += by_ms;
         }

@@ -22,13 +22,13 @@ mod transaction_op_log;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-pub use delay_levels::{level_queue, DelayService};
+pub(crate) use delay_levels::level_queue;
+pub use delay_levels::DelayService;
 pub use locks::{LockAnswer, LockTable, QueueLock};
 pub use members::{Member, Members};
 pub use pull::{HeldPull, Pull};
 pub use read::{GetStatus, Read};
-pub use retention::{is_delete_hour, next_delete_hour_ms};
-pub use store::{corrected_min_offset, ConsumeQueue, Segment, Store, RECORD_OVERHEAD_BYTES};
+pub use store::{ConsumeQueue, Segment, Store, RECORD_OVERHEAD_BYTES};
 pub use subscriptions::TableEntry;
 pub use transaction::Half;
 
@@ -108,7 +108,7 @@ pub struct Broker {
 
 impl Broker {
     /// A broker that has just started with the default level table.
-    pub fn new(id: BrokerId, started_ms: Ms) -> Self {
+    pub(crate) fn new(id: BrokerId, started_ms: Ms) -> Self {
         Self {
             id,
             up: true,
@@ -402,7 +402,7 @@ impl Broker {
     }
 
     /// Returns the broker's wall-clock time.
-    pub fn wall_ms(&self, shared: &Shared) -> Ms {
+    pub(crate) fn wall_ms(&self, shared: &Shared) -> Ms {
         shared.now_ms + self.clock_ahead_ms
     }
 }

@@ -14,13 +14,13 @@ use crate::runtime::shared::Shared;
 /// RocketMQ's response codes of a reset.
 pub mod code {
     /// SYSTEM_ERROR
-    pub const SYSTEM_ERROR: i32 = 1;
+    pub(crate) const SYSTEM_ERROR: i32 = 1;
     /// TOPIC_NOT_EXIST
-    pub const TOPIC_NOT_EXIST: i32 = 17;
+    pub(crate) const TOPIC_NOT_EXIST: i32 = 17;
     /// SUBSCRIPTION_GROUP_NOT_EXIST
-    pub const SUBSCRIPTION_GROUP_NOT_EXIST: i32 = 26;
+    pub(crate) const SUBSCRIPTION_GROUP_NOT_EXIST: i32 = 26;
     /// CONSUMER_NOT_ONLINE
-    pub const CONSUMER_NOT_ONLINE: i32 = 206;
+    pub(crate) const CONSUMER_NOT_ONLINE: i32 = 206;
 }
 
 /// The queue state that determines a group's start offset.
@@ -39,7 +39,7 @@ pub struct Beginning {
 /// Returns the response to a consumer offset query; None = QUERY_NOT_FOUND (22). Without a recorded
 /// offset, the response is 0 while offset 0 is still in memory, regardless of `consumeFromWhere`;
 /// before 5.1.0 also for an empty queue. Source: `ConsumerManageProcessor.queryConsumerOffset`.
-pub fn answered_offset(version: Version, queue: Beginning) -> Option<i64> {
+pub(crate) fn answered_offset(version: Version, queue: Beginning) -> Option<i64> {
     let Beginning { recorded, min, max, hot } = queue;
     if recorded.is_some() {
         return recorded;
@@ -52,7 +52,7 @@ pub fn answered_offset(version: Version, queue: Beginning) -> Option<i64> {
 ///
 /// # Errors
 /// The broker's error otherwise. Source: `AdminBrokerProcessor.resetOffsetInner`.
-pub fn check_reset_target(target: i64, (min, max): (i64, i64)) -> Result<(), Refusal> {
+pub(crate) fn check_reset_target(target: i64, (min, max): (i64, i64)) -> Result<(), Refusal> {
     if target < min || target > max + 1 {
         let text = format!("Target offset {target} not in consume queue range [{min}-{max}]");
         return Err(Refusal::Broker { code: code::SYSTEM_ERROR, text });
@@ -61,7 +61,7 @@ pub fn check_reset_target(target: i64, (min, max): (i64, i64)) -> Result<(), Ref
 }
 
 /// Returns the model's variant of the search by timestamp.
-pub fn time_search(model: &Model) -> TimeSearch {
+pub(crate) fn time_search(model: &Model) -> TimeSearch {
     match model.time_search_lower_bound {
         0 => TimeSearch::Nearest,
         _ => TimeSearch::LowerBound,
@@ -71,7 +71,7 @@ pub fn time_search(model: &Model) -> TimeSearch {
 impl Broker {
     /// Whether the message at offset 0 of a queue is still in memory, that is, within the commit
     /// log's in-memory tail. The model can override the result.
-    pub fn is_head_hot(&self, model: &Model, queue: MessageQueue) -> bool {
+    pub(crate) fn is_head_hot(&self, model: &Model, queue: MessageQueue) -> bool {
         match model.offset_zero_in_memory {
             0 => false,
             1 => true,
@@ -166,7 +166,7 @@ impl Broker {
     ///
     /// # Errors
     /// An explicit offset outside the queue.
-    pub fn reset_target(
+    pub(crate) fn reset_target(
         &self,
         model: &Model,
         queue: MessageQueue,
@@ -184,7 +184,7 @@ impl Broker {
 
     /// Sets a pending reset. Queries return it and updates are ignored until the next pull or POP
     /// of the queue applies it. Source: `ConsumerOffsetManager.assignResetOffset`.
-    pub fn assign_reset(
+    pub(crate) fn assign_reset(
         &mut self,
         shared: &mut Shared,
         group: GroupId,
@@ -203,7 +203,7 @@ impl Broker {
     }
 
     /// Removes and returns a pending reset (`queryThenEraseResetOffset`).
-    pub fn take_reset(
+    pub(crate) fn take_reset(
         &mut self,
         shared: &mut Shared,
         group: GroupId,

@@ -51,7 +51,7 @@ impl GetStatus {
 
     /// Maps to the response status of a classic pull for `offset`. Source:
     /// `PullMessageProcessor.composeResponseHeader`.
-    pub fn response(self, offset: i64) -> PullStatus {
+    pub(crate) fn response(self, offset: i64) -> PullStatus {
         match self {
             Self::Found => PullStatus::Found,
             Self::NoMatchedMessage | Self::MessageWasRemoving => PullStatus::RetryImmediately,
@@ -110,7 +110,7 @@ pub fn status_by_range(
 }
 
 /// Size of the commit log's tail that counts as in memory, in bytes.
-pub fn memory_bytes(model: &Model) -> i64 {
+pub(crate) fn memory_bytes(model: &Model) -> i64 {
     model.total_physical_memory_mib * MIB / 100 * model.access_message_in_memory_max_ratio_percent
 }
 
@@ -128,7 +128,7 @@ pub struct Batch {
 
 impl Batch {
     /// Whether a record of `size` bytes would exceed a limit. The first record always fits.
-    pub fn is_full(&self, model: &Model, size: i64, in_memory: bool) -> bool {
+    pub(crate) fn is_full(&self, model: &Model, size: i64, in_memory: bool) -> bool {
         if self.count == 0 {
             return false;
         }
@@ -148,7 +148,7 @@ impl Batch {
 }
 
 /// Maximum number of index entries that one read scans.
-pub fn filter_entries(model: &Model, requested: usize) -> i64 {
+pub(crate) fn filter_entries(model: &Model, requested: usize) -> i64 {
     model.max_filter_message_size_bytes.max(requested as i64 * INDEX_ENTRY_BYTES)
         / INDEX_ENTRY_BYTES
 }
@@ -169,7 +169,7 @@ pub struct Read {
 
 impl Read {
     /// A read that found nothing.
-    pub fn nothing(offset: i64, store: GetStatus, next_offset: i64) -> Self {
+    pub(crate) fn nothing(offset: i64, store: GetStatus, next_offset: i64) -> Self {
         let status = store.response(offset);
         Self { status, store, next_offset, skipped: 0, messages: Vec::new() }
     }

@@ -20,13 +20,13 @@ const PAGE_BYTES: i64 = 4_096;
 
 /// Whether it is the hour in which expired segments are deleted; `wall_ms` counts from the run's
 /// beginning.
-pub fn is_delete_hour(model: &Model, wall_ms: Ms) -> bool {
+pub(crate) fn is_delete_hour(model: &Model, wall_ms: Ms) -> bool {
     let of_day = (wall_ms + model.start_time_of_day_ms).rem_euclid(DAY_MS);
     of_day / HOUR_MS == model.delete_when_h.rem_euclid(24)
 }
 
 /// First instant at or after `wall_ms` that lies in that hour.
-pub fn next_delete_hour_ms(model: &Model, wall_ms: Ms) -> Ms {
+pub(crate) fn next_delete_hour_ms(model: &Model, wall_ms: Ms) -> Ms {
     if is_delete_hour(model, wall_ms) {
         return wall_ms;
     }
@@ -37,7 +37,7 @@ pub fn next_delete_hour_ms(model: &Model, wall_ms: Ms) -> Ms {
 
 /// Returns the reason to delete the oldest of several segments, if there is one. Source:
 /// `DefaultMessageStore.CleanCommitLogService`, `MappedFileQueue.deleteExpiredFileByTime`.
-pub fn delete_reason(
+pub(crate) fn delete_reason(
     model: &Model,
     modified_ms: Ms,
     wall_ms: Ms,

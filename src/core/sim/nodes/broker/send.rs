@@ -81,7 +81,7 @@ impl Broker {
                 self.schedule_timer(shared, record, deliver_ms);
                 return Ok(0);
             }
-            Timing::Immediate | Timing::Level(_) => {}
+            Timing::Immediate => {}
         }
         Ok(self.store_record(shared, record, StoredKind::Sent))
     }

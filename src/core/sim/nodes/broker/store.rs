@@ -171,7 +171,7 @@ impl Store {
     }
 
     /// Physical offset of the next record, in bytes.
-    pub fn end_position(&self) -> i64 {
+    pub(crate) fn end_position(&self) -> i64 {
         self.end_position
     }
 
@@ -253,13 +253,6 @@ impl Store {
     }
 }
 
-/// The minimum offset that a queue of equally large entries has after the log lost everything
-/// before `min_position`: `entries` records of `size` bytes each.
-pub fn corrected_min_offset(entries: i64, size: i64, min_position: i64) -> i64 {
-    let size = size.max(1);
-    ((min_position + size - 1) / size).clamp(0, entries)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -306,12 +299,6 @@ mod tests {
         assert!(store.delete_oldest_segment().is_some());
         assert_eq!(store.delete_oldest_segment(), None, "never the active one");
         assert_eq!(store.append(record(1, 100, 9), 0).1, 2, "the queue goes on counting");
-    }
-
-    #[test]
-    fn the_corrected_minimum_skips_deleted_records() {
-        assert_eq!(corrected_min_offset(10_000, 100, 2_000), 20);
-        assert_eq!(corrected_min_offset(10_000, 100, 1_000_000), 10_000);
     }
 
     #[test]

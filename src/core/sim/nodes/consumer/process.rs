@@ -50,7 +50,7 @@ impl Process {
     }
 
     /// Mutable access to the classic consumer.
-    pub fn classic_mut(&mut self) -> Option<&mut Client> {
+    pub(crate) fn classic_mut(&mut self) -> Option<&mut Client> {
         match self {
             Self::Classic(client) => Some(Rc::make_mut(client)),
             Self::Grpc(_) => None,
@@ -66,7 +66,7 @@ impl Process {
     }
 
     /// Mutable access to the gRPC consumer.
-    pub fn grpc_mut(&mut self) -> Option<&mut GrpcClient> {
+    pub(crate) fn grpc_mut(&mut self) -> Option<&mut GrpcClient> {
         match self {
             Self::Classic(_) => None,
             Self::Grpc(client) => Some(Rc::make_mut(client)),

@@ -16,7 +16,7 @@ use crate::runtime::shared::{type_of, Shared};
 
 /// An SDK's cached type of a topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct KnownType {
+pub(crate) struct KnownType {
     topic: TopicId,
     kind: TopicType,
     read_ms: Ms,
@@ -24,7 +24,7 @@ pub struct KnownType {
 
 /// Wait before attempt `attempt` of a throttled send, in ms: 20 before the second, 40 before the
 /// third by default.
-pub fn throttled_wait_ms(initial_ms: Ms, max_ms: Ms, attempt: u8) -> Ms {
+pub(crate) fn throttled_wait_ms(initial_ms: Ms, max_ms: Ms, attempt: u8) -> Ms {
     let doublings = u32::from(attempt.saturating_sub(1)).min(40);
     (initial_ms << doublings).min(max_ms)
 }

@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use grpc::failure_of;
-pub use grpc::{throttled_wait_ms, KnownType};
+pub(crate) use grpc::KnownType;
 use load::pick_group;
 pub use route::{selected_index, PublishInfo};
 pub use transaction::Transaction;

@@ -64,7 +64,7 @@ pub struct Proxy {
 
 impl Proxy {
     /// A proxy that starts now.
-    pub fn new(id: ProxyId, started_ms: Ms) -> Self {
+    pub(crate) fn new(id: ProxyId, started_ms: Ms) -> Self {
         Self {
             id,
             up: true,

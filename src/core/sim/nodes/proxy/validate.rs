@@ -64,7 +64,7 @@ pub fn check_message_group(model: &Model, group: &str) -> Result<(), SendRefusal
 ///
 /// # Errors
 /// ILLEGAL_DELIVERY_TIME (40012) when it is further ahead than the limit; a limit of 0 is none.
-pub fn check_delivery_time(model: &Model, delay_ms: Ms) -> Result<(), SendRefusal> {
+pub(crate) fn check_delivery_time(model: &Model, delay_ms: Ms) -> Result<(), SendRefusal> {
     match proxy_accepts_delivery_time(0, delay_ms, model.proxy_max_delay_time_ms) {
         true => Ok(()),
         false => Err(SendRefusal { code: GrpcCode::IllegalDeliveryTime, types: None }),
@@ -95,7 +95,7 @@ pub fn check_change_invisible(model: &Model, ms: Ms) -> Result<(), GrpcCode> {
 
 /// Extension of a renewal, by the number of renewals before it. Source: proxy `RenewStrategyPolicy`;
 /// a fixed span up to 5.1.0.
-pub fn renew_extension_ms(model: &Model, times: u32) -> Ms {
+pub(crate) fn renew_extension_ms(model: &Model, times: u32) -> Ms {
     const LIST_MS: [Ms; 6] = [60_000, 180_000, 300_000, 600_000, 1_800_000, 3_600_000];
     match model.renew_slice_time_ms {
         fixed @ 1.. => fixed,

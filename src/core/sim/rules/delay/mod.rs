@@ -3,10 +3,8 @@
 
 mod timer;
 
-pub use timer::{
-    proxy_accepts_delivery_time, timer_delivery_ms, timer_slot_ms, Timing, ILLEGAL_DELIVERY_TIME,
-    MESSAGE_ILLEGAL,
-};
+pub(crate) use timer::proxy_accepts_delivery_time;
+pub use timer::{timer_delivery_ms, timer_slot_ms, Timing, ILLEGAL_DELIVERY_TIME, MESSAGE_ILLEGAL};
 
 use crate::base::ids::Ms;
 use crate::model::Model;
@@ -106,7 +104,7 @@ impl DelayTable {
     /// Returns the effective due time: `due_ms`, or `now_ms` if `due_ms` is further ahead than the
     /// level's delay (the clock moved back, or the table was shortened). Source:
     /// `ScheduleMessageService.correctDeliverTimestamp`.
-    pub fn corrected_due(&self, due_ms: Ms, now_ms: Ms, level: i32) -> Ms {
+    pub(crate) fn corrected_due(&self, due_ms: Ms, now_ms: Ms, level: i32) -> Ms {
         if due_ms > self.deliver_timestamp(level, now_ms) {
             now_ms
         } else {
@@ -166,7 +164,7 @@ pub struct TaskGrid {
 
 impl TaskGrid {
     /// The grid of a broker that started at `broker_start_ms`.
-    pub fn of(model: &Model, broker_start_ms: Ms) -> Self {
+    pub(crate) fn of(model: &Model, broker_start_ms: Ms) -> Self {
         Self {
             first_ms: broker_start_ms + model.delay_first_delay_ms,
             period_ms: model.delay_for_a_while_ms,
@@ -184,19 +182,9 @@ impl TaskGrid {
     }
 }
 
-/// Returns the next run of a level's task whose head is not due: one period later or, up to 4.9.2,
-/// exactly at the due time. Source: `ScheduleMessageService.executeOnTimeup`.
-pub fn recheck_at(model: &Model, now_ms: Ms, due_ms: Ms) -> Ms {
-    if model.delay_countdown != 0 {
-        due_ms
-    } else {
-        now_ms + model.delay_for_a_while_ms
-    }
-}
-
 /// Returns the retry delay in ms after the broker failed to store a due message: one period or, up
 /// to 4.9.2, `DELAY_FOR_A_PERIOD`. Source: `ScheduleMessageService.executeOnTimeup`.
-pub fn failed_put_wait_ms(model: &Model) -> Ms {
+pub(crate) fn failed_put_wait_ms(model: &Model) -> Ms {
     const DELAY_FOR_A_PERIOD_MS: Ms = 10_000;
     if model.delay_countdown != 0 {
         DELAY_FOR_A_PERIOD_MS
@@ -210,24 +198,6 @@ pub fn failed_put_wait_ms(model: &Model) -> Ms {
 /// `UnsupportedOperationException`.
 pub fn batch_refuses(level: i32) -> Option<&'static str> {
     (level > 0).then_some("TimeDelayLevel is not supported for batching")
-}
-
-/// Scans a level queue at `now_ms`. Returns the number of leading entries of `dues_ms` that are
-/// due, and the corrected due time of the first that is not (`None` when all are due). Source:
-/// `ScheduleMessageService.executeOnTimeUp`.
-pub fn due_prefix(
-    table: &DelayTable,
-    level: i32,
-    dues_ms: &[Ms],
-    now_ms: Ms,
-) -> (usize, Option<Ms>) {
-    for (index, &due) in dues_ms.iter().enumerate() {
-        let due = table.corrected_due(due, now_ms, level);
-        if due > now_ms {
-            return (index, Some(due));
-        }
-    }
-    (dues_ms.len(), None)
 }
 
 #[cfg(test)]

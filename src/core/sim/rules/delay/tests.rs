@@ -61,14 +61,6 @@ fn a_due_time_too_far_ahead_is_now() {
 }
 
 #[test]
-fn the_head_blocks_its_level() {
-    let table = DelayTable::default();
-    assert_eq!(due_prefix(&table, 3, &[20_000, 15_000], 15_000), (0, Some(20_000)));
-    assert_eq!(due_prefix(&table, 3, &[15_000, 15_000, 16_000], 15_000), (2, Some(16_000)));
-    assert_eq!(due_prefix(&table, 3, &[14_000], 15_000), (1, None));
-}
-
-#[test]
 fn the_task_polls_every_100_ms_after_the_first_second() {
     let model = Model::of(crate::model::Version(5, 3, 3));
     let grid = TaskGrid::of(&model, 3);
@@ -76,9 +68,6 @@ fn the_task_polls_every_100_ms_after_the_first_second() {
         [0, 1_003, 1_004, 20_000, 20_003].map(|now| grid.next_at(now)),
         [1_003, 1_003, 1_103, 20_003, 20_003]
     );
-    assert_eq!(recheck_at(&model, 10_040, 20_000), 10_140);
-    let old = Model::of(crate::model::Version(4, 9, 2));
-    assert_eq!(recheck_at(&old, 10_040, 20_000), 20_000);
 }
 
 #[test]

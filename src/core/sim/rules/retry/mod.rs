@@ -8,22 +8,21 @@ pub use policy::{
     CustomizedRetryPolicy, ExponentialRetryPolicy, GroupRetryPolicy, PolicyKind, RetryPolicy,
 };
 pub(crate) use send_back::dead_letter_level;
-pub use send_back::{
-    limit_makes_dead_letters, orderly_header, retry_topic_landing, send_back, Landing, RetrySend,
-    SendBack,
-};
+pub(crate) use send_back::RetrySend;
+pub use send_back::{limit_makes_dead_letters, Landing, SendBack};
+pub(crate) use send_back::{orderly_header, retry_topic_landing, send_back};
 
 use crate::base::ids::Ms;
 use crate::base::listener::{ListenerKind, Outcome};
 use crate::model::Model;
 
 /// `maxReconsumeTimes` that leaves the limit to the listener kind.
-pub const MAX_RECONSUME_TIMES_DEFAULT: i32 = -1;
+pub(crate) const MAX_RECONSUME_TIMES_DEFAULT: i32 = -1;
 
 /// Returns a classic consumer's effective retry limit. -1 means unlimited (2 147 483 647) for an
 /// orderly listener and the group's default for a concurrent one. Source:
 /// `ConsumeMessageOrderlyService.getMaxReconsumeTimes`, `DefaultMQPushConsumerImpl`.
-pub fn max_reconsume_times(model: &Model, listener: ListenerKind, setting: i32) -> i32 {
+pub(crate) fn max_reconsume_times(model: &Model, listener: ListenerKind, setting: i32) -> i32 {
     match (setting, listener) {
         (MAX_RECONSUME_TIMES_DEFAULT, ListenerKind::Orderly) => i32::MAX,
         // The client sends its own limit of 16, so a group's limit of -1 does not affect it.
@@ -33,12 +32,6 @@ pub fn max_reconsume_times(model: &Model, listener: ListenerKind, setting: i32) 
         }
         _ => setting,
     }
-}
-
-/// Whether an orderly client keeps a failed message and tries again; if not it is sent back as
-/// exhausted. Source: `ConsumeMessageOrderlyService.checkReconsumeTimes`.
-pub fn retryable(reconsume_times: i32, max: i32) -> bool {
-    reconsume_times < max
 }
 
 /// Returns the suspend time in ms after a failed ordered message. `asked_ms` comes from the
@@ -80,7 +73,6 @@ mod tests {
         assert_eq!(max_reconsume_times(&model, ListenerKind::Orderly, -1), 2_147_483_647);
         assert_eq!(max_reconsume_times(&model, ListenerKind::Concurrent, -1), 16);
         assert_eq!(max_reconsume_times(&model, ListenerKind::Orderly, 3), 3);
-        assert!(retryable(2, 3) && !retryable(3, 3));
     }
 
     #[test]

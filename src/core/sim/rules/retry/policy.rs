@@ -28,19 +28,19 @@ impl CustomizedRetryPolicy {
     }
 
     /// The waits, in ms.
-    pub fn waits_ms(&self) -> &[Ms] {
+    pub(crate) fn waits_ms(&self) -> &[Ms] {
         &self.waits_ms
     }
 
     /// The server's wait after `reconsume_times` failures, in ms: the list from its third entry on, the
     /// last one repeated. Source: remoting `CustomizedRetryPolicy.nextDelayDuration`.
-    pub fn next_delay_ms(&self, reconsume_times: i32) -> Ms {
+    pub(crate) fn next_delay_ms(&self, reconsume_times: i32) -> Ms {
         self.wait(usize::try_from(reconsume_times).unwrap_or(0).saturating_add(2))
     }
 
     /// The gRPC client's wait after attempt `attempt` (from 1), in ms: the list from its first entry
     /// on. Source: clients java `CustomizedBackoffRetryPolicy.getNextAttemptDelay`.
-    pub fn next_attempt_delay_ms(&self, attempt: u32) -> Ms {
+    pub(crate) fn next_attempt_delay_ms(&self, attempt: u32) -> Ms {
         self.wait(attempt.saturating_sub(1) as usize)
     }
 
@@ -70,14 +70,14 @@ impl Default for ExponentialRetryPolicy {
 impl ExponentialRetryPolicy {
     /// The server's wait after `reconsume_times` failures, in ms. Source: remoting
     /// `ExponentialRetryPolicy.nextDelayDuration`, which counts at most 32.
-    pub fn next_delay_ms(&self, reconsume_times: i32) -> Ms {
+    pub(crate) fn next_delay_ms(&self, reconsume_times: i32) -> Ms {
         const MOST: i32 = 32;
         self.grown(reconsume_times.clamp(0, MOST).unsigned_abs())
     }
 
     /// The gRPC client's wait after attempt `attempt` (from 1), in ms. Source: clients java
     /// `ExponentialBackoffRetryPolicy.getNextAttemptDelay`.
-    pub fn next_attempt_delay_ms(&self, attempt: u32) -> Ms {
+    pub(crate) fn next_attempt_delay_ms(&self, attempt: u32) -> Ms {
         self.grown(attempt.saturating_sub(1))
     }
 
@@ -120,19 +120,6 @@ impl RetryPolicy {
             Self::Customized(policy) => policy.next_attempt_delay_ms(attempt),
             Self::Exponential(policy) => policy.next_attempt_delay_ms(attempt),
         }
-    }
-
-    /// Returns the start of each of `max_attempts` attempts of an instantly failing message, in ms
-    /// after the first. Source: clients java `ProcessQueueImpl.eraseFifoMessage`.
-    pub fn attempt_times_ms(&self, max_attempts: u32) -> Vec<Ms> {
-        let mut at_ms = 0;
-        (1..=max_attempts)
-            .map(|attempt| {
-                let start = at_ms;
-                at_ms += self.next_attempt_delay_ms(attempt);
-                start
-            })
-            .collect()
     }
 }
 
@@ -203,13 +190,6 @@ mod tests {
             [1, 2, 3, 4, 5].map(|k| client.next_attempt_delay_ms(k)),
             [5, 25, 125, 625, 1_000]
         );
-    }
-
-    #[test]
-    fn seventeen_attempts_by_default() {
-        let times = GroupRetryPolicy::default().policy().attempt_times_ms(17);
-        assert_eq!(times[..4], [0, 1_000, 6_000, 16_000]);
-        assert_eq!(times.last(), Some(&6_346_000));
     }
 
     #[test]

@@ -43,7 +43,7 @@ pub struct SendBack {
 
 /// Returns the destination of a send-back. Source:
 /// `AbstractSendMessageProcessor.consumerSendMsgBack`.
-pub fn send_back(request: SendBack) -> Landing {
+pub(crate) fn send_back(request: SendBack) -> Landing {
     let SendBack { reconsume_times, delay_level, max_reconsume_times, retry_queue_nums } = request;
     if retry_queue_nums <= 0 {
         return Landing::Nowhere;
@@ -71,7 +71,7 @@ pub(crate) fn dead_letter_level(broker: Version, request: SendBack, own_level: i
 /// Returns the retry count that an orderly client writes into an exhausted message that it sends to
 /// the retry topic: `reconsume_times`, plus one since 5.1.1. Source:
 /// `ConsumeMessageOrderlyService.sendMessageBack`.
-pub fn orderly_header(client: Version, reconsume_times: i32) -> i32 {
+pub(crate) fn orderly_header(client: Version, reconsume_times: i32) -> i32 {
     if client >= Version(5, 1, 1) {
         reconsume_times.saturating_add(1)
     } else {
@@ -81,7 +81,7 @@ pub fn orderly_header(client: Version, reconsume_times: i32) -> i32 {
 
 /// A normal send to `%RETRY%<group>`: its header fields and the relevant broker state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct RetrySend {
+pub(crate) struct RetrySend {
     /// Retry count in the header.
     pub header_reconsume_times: i32,
     /// `MAX_RECONSUME_TIMES` of the header, or the group's limit.
@@ -102,7 +102,7 @@ pub struct RetrySend {
 /// A 4.x broker clears the delay level before it reads the request's properties, which restore it,
 /// so the dead letter is delayed first. Source: `SendMessageProcessor.handleRetryAndDLQ`,
 /// `asyncSendMessage` (4.x), `sendMessage` (5.x, which writes -1 into the properties).
-pub fn retry_topic_landing(broker: Version, send: RetrySend) -> Landing {
+pub(crate) fn retry_topic_landing(broker: Version, send: RetrySend) -> Landing {
     let RetrySend { header_reconsume_times: count, max_reconsume_times: max, .. } = send;
     let exhausted = if broker < Version(5, 0, 0) { count >= max } else { count > max };
     let locked = broker >= Version(5, 1, 1) && send.group_has_live_lock;

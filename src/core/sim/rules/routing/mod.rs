@@ -13,9 +13,7 @@ use std::hash::Hasher;
 pub use grpc_route::{grpc_route, Permission, RouteEntry};
 pub use resize::{moved, Moved};
 pub use round_robin::RoundRobin;
-pub use sdk::{node_hash, node_queue, python_queue, rust_queue, sip_floor_mod, Sdk};
-
-use crate::base::ids::Ms;
+pub use sdk::{node_hash, sip_floor_mod, Sdk};
 
 /// First half of the key of Guava's parameterless `sipHash24()`.
 pub const GUAVA_SIP_K0: u64 = 0x0706_0504_0302_0100;
@@ -106,18 +104,6 @@ pub fn selected(index: i64, n: u32) -> Option<u32> {
     u32::try_from(index).ok().filter(|&index| index < n)
 }
 
-/// The wait before attempt `attempt` of a gRPC send (2 = the second attempt) when the last one was
-/// throttled, in ms: 10 * 2^(attempt - 1), at most 1 s. Without throttling there is no wait.
-/// Source: clients java `ProducerImpl.send0`, proxy `ProxyConfig.grpcClientProducerBackoff*`.
-pub fn throttled_wait_ms(attempt: u32) -> Ms {
-    const INITIAL_MS: Ms = 10;
-    const MAX_MS: Ms = 1_000;
-    match attempt.checked_sub(1) {
-        None => 0,
-        Some(doublings) => INITIAL_MS.checked_shl(doublings.min(20)).unwrap_or(MAX_MS).min(MAX_MS),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -188,10 +174,5 @@ mod tests {
         assert_eq!(hash_remainder(java_hash("order-1"), 4), -2);
         assert_eq!(modulo(-3, 4), -3);
         assert_eq!(modulo(5, 0), 0);
-    }
-
-    #[test]
-    fn throttled_sends_back_off() {
-        assert_eq!([1, 2, 3, 7, 8, 40].map(throttled_wait_ms), [10, 20, 40, 640, 1_000, 1_000]);
     }
 }

@@ -5,8 +5,6 @@
 enum Step {
     /// Before it is used; the sign bit is masked away.
     BeforeMasked,
-    /// Before it is used; floor modulo.
-    Before,
     /// After it is used; floor modulo.
     After,
 }
@@ -31,12 +29,6 @@ impl RoundRobin {
         Self { index: start, step: Step::After }
     }
 
-    /// The proxy's: pre-increment with latency-fault avoidance, post-increment without; floor modulo.
-    /// Source: proxy `MessageQueueSelector.selectOne`.
-    pub fn proxy(start: i32, fault_avoidance: bool) -> Self {
-        Self { index: start, step: if fault_avoidance { Step::Before } else { Step::After } }
-    }
-
     /// The current index, from which a constructor continues the sequence.
     pub(crate) fn index(self) -> i32 {
         self.index
@@ -47,10 +39,6 @@ impl RoundRobin {
         let used = match self.step {
             Step::BeforeMasked => {
                 self.index = self.index.wrapping_add(1) & i32::MAX;
-                self.index
-            }
-            Step::Before => {
-                self.index = self.index.wrapping_add(1);
                 self.index
             }
             Step::After => {
@@ -75,14 +63,12 @@ mod tests {
     fn clients_differ_in_pre_or_post_increment() {
         assert_eq!(draw(RoundRobin::classic(7), 4), [0, 1, 2, 3, 0]);
         assert_eq!(draw(RoundRobin::grpc_client(7), 4), [3, 0, 1, 2, 3]);
-        assert_eq!(draw(RoundRobin::proxy(7, true), 4), [0, 1, 2, 3, 0]);
-        assert_eq!(draw(RoundRobin::proxy(7, false), 4), [3, 0, 1, 2, 3]);
     }
 
     #[test]
     fn the_index_wraps() {
         assert_eq!(draw(RoundRobin::classic(i32::MAX - 1), 3), [1, 0, 1, 2, 0]);
-        assert_eq!(draw(RoundRobin::proxy(i32::MAX, false), 3), [1, 1, 2, 0, 1]);
+        assert_eq!(draw(RoundRobin::grpc_client(i32::MAX), 3), [1, 1, 2, 0, 1]);
         assert_eq!(RoundRobin::classic(0).next(0), 0);
     }
 }

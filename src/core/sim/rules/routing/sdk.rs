@@ -50,7 +50,7 @@ pub fn sip_floor_mod(hash: u64, n: u32) -> u32 {
 
 /// The Node.js SDK's candidate: the digest bytes in the wrong order, unsigned modulo.
 /// Source: clients nodejs `util.calculateStringSipHash24`.
-pub fn node_queue(group: &str, n: u32) -> u32 {
+pub(crate) fn node_queue(group: &str, n: u32) -> u32 {
     unsigned_mod(node_hash(group), n)
 }
 
@@ -61,12 +61,12 @@ pub fn node_hash(group: &str) -> u64 {
 
 /// The Rust SDK's candidate: SipHash-2-4 under the key (0, 0), unsigned modulo.
 /// Source: clients rust `util::select_message_queue_by_message_group`.
-pub fn rust_queue(group: &str, n: u32) -> u32 {
+pub(crate) fn rust_queue(group: &str, n: u32) -> u32 {
     unsigned_mod(sip_hash24(group.as_bytes(), 0, 0), n)
 }
 
 /// The Python SDK's candidate: SHA-256 as a big-endian number, modulo.
-pub fn python_queue(group: &str, n: u32) -> u32 {
+pub(crate) fn python_queue(group: &str, n: u32) -> u32 {
     let n = u64::from(n.max(1));
     let digest = hmac_sha256::Hash::hash(group.as_bytes());
     // Below 2^32 at every step, since n is.

@@ -52,7 +52,7 @@ pub(super) struct Link {
 }
 
 impl Link {
-    pub fn new(master: BrokerId, slave: BrokerId, lag_ms: Ms, now_ms: Ms) -> Self {
+    pub(crate) fn new(master: BrokerId, slave: BrokerId, lag_ms: Ms, now_ms: Ms) -> Self {
         Self {
             master,
             slave,
@@ -71,24 +71,24 @@ impl Link {
     }
 
     /// Whether the master counts the connection as open.
-    pub fn is_open(&self) -> bool {
+    pub(crate) fn is_open(&self) -> bool {
         !matches!(self.state, State::Closed { .. })
     }
 
     /// Whether the slave has records that its master has lost.
-    pub fn has_diverged(&self) -> bool {
+    pub(crate) fn has_diverged(&self) -> bool {
         self.common < self.copied
     }
 
     /// Closes the connection, unless the broker's host is gone without a word.
-    pub fn on_stop(&mut self, broker: BrokerId, how: BrokerStop, now_ms: Ms) {
+    pub(crate) fn on_stop(&mut self, broker: BrokerId, how: BrokerStop, now_ms: Ms) {
         if !how.is_host_failure() && [self.master, self.slave].contains(&broker) {
             self.interrupt(State::Closed { retry_ms: now_ms + RECONNECT_MS });
         }
     }
 
     /// A slave connects when it starts, and when it learns of its master's return.
-    pub fn on_start(&mut self, broker: BrokerId, is_announced: bool, now_ms: Ms) {
+    pub(crate) fn on_start(&mut self, broker: BrokerId, is_announced: bool, now_ms: Ms) {
         if broker == self.slave || broker == self.master && is_announced {
             self.interrupt(State::Closed { retry_ms: now_ms });
         } else if broker == self.master && self.is_open() {
@@ -97,7 +97,7 @@ impl Link {
     }
 
     /// Moves the slave's position back after it lost this many records.
-    pub fn rewind(&mut self, records: u32) {
+    pub(crate) fn rewind(&mut self, records: u32) {
         self.copied = self.copied.saturating_sub(records);
         self.common = self.common.min(self.copied);
     }
@@ -108,7 +108,7 @@ impl Link {
         self.confirmations.clear();
     }
 
-    pub fn advance(&mut self, world: &mut World) {
+    pub(crate) fn advance(&mut self, world: &mut World) {
         let is_reachable = world.can_reach(self.master, self.slave);
         self.update_state(world, is_reachable);
         if self.state == State::Connected {

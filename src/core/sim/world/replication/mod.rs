@@ -42,7 +42,7 @@ pub(super) struct Replication {
 
 impl Replication {
     /// Estimates the memory of a clone, in bytes.
-    pub fn clone_bytes(&self) -> usize {
+    pub(crate) fn clone_bytes(&self) -> usize {
         size_of_val(&*self.held)
     }
 }

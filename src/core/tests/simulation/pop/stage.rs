@@ -18,34 +18,39 @@ use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::world::World;
 
 /// Name of the topic.
-pub const TOPIC: &str = "T";
+pub(super) const TOPIC: &str = "T";
 /// Name of the group.
-pub const GROUP: &str = "G";
+pub(super) const GROUP: &str = "G";
 
 /// A running simulation.
-pub struct Stage {
+pub(super) struct Stage {
     pub world: World,
     pub journal: Vec<(Ms, Command)>,
     pub facts: Vec<(Ms, Fact)>,
     tokens: u32,
 }
 
-pub fn command(at_ms: Ms, command: PopCommand) -> (Ms, Command) {
+pub(super) fn command(at_ms: Ms, command: PopCommand) -> (Ms, Command) {
     (at_ms, Command::Pop(command))
 }
 
-pub fn handle(label: &str, number: u32, attempts: Attempts, outcome: Outcome) -> (Ms, Command) {
+pub(super) fn handle(
+    label: &str,
+    number: u32,
+    attempts: Attempts,
+    outcome: Outcome,
+) -> (Ms, Command) {
     let label = Some(MessageSpec::new(label, number).label);
     let (group, client, outcome) = (None, None, Some(outcome));
     (0, Command::Handle(HandlerRule { group, client, label, attempts, outcome, handle_ms: None }))
 }
 
-pub fn group(setting: PopSetting) -> (Ms, Command) {
+pub(super) fn group(setting: PopSetting) -> (Ms, Command) {
     (0, Command::SetGroup { group: GROUP.into(), setting: GroupSetting::Pop(setting) })
 }
 
 impl Stage {
-    pub fn new(model: Model, queues: u16, more: Vec<(Ms, Command)>) -> Self {
+    pub(super) fn new(model: Model, queues: u16, more: Vec<(Ms, Command)>) -> Self {
         let subscriptions = vec![Subscription { topic: TOPIC.into(), tags: Vec::new() }];
         let kind = TopicType::Fifo;
         let mut journal = vec![
@@ -76,17 +81,17 @@ impl Stage {
         Self { world, journal, facts: Vec::new(), tokens: 1_000_000 }
     }
 
-    pub fn newest(queues: u16, more: Vec<(Ms, Command)>) -> Self {
+    pub(super) fn newest(queues: u16, more: Vec<(Ms, Command)>) -> Self {
         Self::new(Model::of(Version(5, 3, 3)), queues, more)
     }
 
     /// The same with 5.5.0, whose proxy renews invisible times.
-    pub fn renewing(queues: u16, more: Vec<(Ms, Command)>) -> Self {
+    pub(super) fn renewing(queues: u16, more: Vec<(Ms, Command)>) -> Self {
         Self::new(Model::of(Version(5, 5, 0)), queues, more)
     }
 
     /// Sends messages directly to a broker queue at a given time.
-    pub fn messages(at_ms: Ms, queue: u16, labels: &[(&str, u32)]) -> Vec<(Ms, Command)> {
+    pub(super) fn messages(at_ms: Ms, queue: u16, labels: &[(&str, u32)]) -> Vec<(Ms, Command)> {
         let producer = format!("to-{queue}-{at_ms}");
         let messages = labels.iter().map(|(s, n)| MessageSpec::new(s, *n)).collect();
         vec![
@@ -104,7 +109,7 @@ impl Stage {
         ]
     }
 
-    pub fn until(&mut self, at_ms: Ms) -> &mut Self {
+    pub(super) fn until(&mut self, at_ms: Ms) -> &mut Self {
         while self.world.next_event_at().is_some_and(|next_ms| next_ms <= at_ms) {
             self.world.step(&self.journal);
             let now_ms = self.world.now_ms();
@@ -119,16 +124,16 @@ impl Stage {
         self
     }
 
-    pub fn topic(&self) -> TopicId {
+    pub(super) fn topic(&self) -> TopicId {
         self.world.shared.names.topic(TOPIC).expect("the topic is made at 0")
     }
 
-    pub fn queue(&self, id: u16) -> MessageQueue {
+    pub(super) fn queue(&self, id: u16) -> MessageQueue {
         MessageQueue { topic: self.topic(), broker: BrokerId(0), id }
     }
 
     /// A POP that arrives at an instant, as a proxy sends it.
-    pub fn pop_at(&mut self, at_ms: Ms, change: impl FnOnce(&mut PopRequest)) {
+    pub(super) fn pop_at(&mut self, at_ms: Ms, change: impl FnOnce(&mut PopRequest)) {
         self.tokens += 1;
         let rpc = Rpc { token: self.tokens, deadline_ms: Ms::MAX, connection: 0 };
         let mut request = PopRequest {
@@ -157,7 +162,7 @@ impl Stage {
     }
 
     /// An acknowledgement, or a change of the invisible time, at an instant.
-    pub fn settle_at(&mut self, at_ms: Ms, handle: Handle, change_ms: Option<Ms>) {
+    pub(super) fn settle_at(&mut self, at_ms: Ms, handle: Handle, change_ms: Option<Ms>) {
         self.tokens += 1;
         let rpc = Rpc { token: self.tokens, deadline_ms: Ms::MAX, connection: 0 };
         self.arrive(
@@ -167,7 +172,7 @@ impl Stage {
     }
 
     /// Labels that were popped, with their instants and attempts.
-    pub fn popped(&self) -> Vec<(Ms, String, u16)> {
+    pub(super) fn popped(&self) -> Vec<(Ms, String, u16)> {
         let of = |(at_ms, fact): &(Ms, Fact)| match fact {
             Fact::Pop(PopFact::Popped { msg, attempt, .. }) => {
                 Some((*at_ms, self.world.shared.label(*msg).to_string(), *attempt))
@@ -177,12 +182,12 @@ impl Stage {
         self.facts.iter().filter_map(of).collect()
     }
 
-    pub fn labels(&self) -> Vec<String> {
+    pub(super) fn labels(&self) -> Vec<String> {
         self.popped().into_iter().map(|(_, label, _)| label).collect()
     }
 
     /// The handle of the latest delivery of an offset.
-    pub fn handle(&self, id: u16, offset: u32) -> Handle {
+    pub(super) fn handle(&self, id: u16, offset: u32) -> Handle {
         let queue = self.queue(id);
         let of = |(at_ms, fact): &(Ms, Fact)| match fact {
             Fact::Pop(PopFact::Popped { queue: q, offset: o, msg, until_ms, .. })
@@ -205,13 +210,13 @@ impl Stage {
     }
 
     /// Times of the matching POP facts.
-    pub fn when(&self, wanted: impl Fn(&PopFact) -> bool) -> Vec<Ms> {
+    pub(super) fn when(&self, wanted: impl Fn(&PopFact) -> bool) -> Vec<Ms> {
         let is = |fact: &Fact| matches!(fact, Fact::Pop(fact) if wanted(fact));
         self.facts.iter().filter(|(_, fact)| is(fact)).map(|(at_ms, _)| *at_ms).collect()
     }
 
     /// Listener calls: instant, label, attempt.
-    pub fn calls(&self) -> Vec<(Ms, String, u32)> {
+    pub(super) fn calls(&self) -> Vec<(Ms, String, u32)> {
         let of = |(at_ms, fact): &(Ms, Fact)| match fact {
             Fact::HandlingStarted { msg, attempt, .. } => {
                 Some((*at_ms, self.world.shared.label(*msg).to_string(), *attempt))
@@ -221,7 +226,7 @@ impl Stage {
         self.facts.iter().filter_map(of).collect()
     }
 
-    pub fn committed(&self, id: u16) -> Option<i64> {
+    pub(super) fn committed(&self, id: u16) -> Option<i64> {
         self.world.brokers[0].offsets.get(&(GroupId(0), self.queue(id))).copied()
     }
 }

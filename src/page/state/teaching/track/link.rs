@@ -17,13 +17,13 @@ const ADDED_SLIDES: usize = 8;
 const SECOND_EDITION: &str = "edition=2";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LinkError {
+pub(crate) enum LinkError {
     Damaged,
     Invalid(FormatError),
 }
 
 impl LinkError {
-    pub fn message(&self, locale: Locale) -> String {
+    pub(crate) fn message(&self, locale: Locale) -> String {
         match self {
             Self::Damaged => FileText(locale).damaged_link().to_owned(),
             Self::Invalid(error) => FileText(locale).invalid_link(&error.message(locale)),
@@ -75,7 +75,7 @@ fn checksum(text: &str) -> String {
 }
 
 /// Returns the value of the `track` parameter.
-pub fn value(track: &Track) -> String {
+pub(crate) fn value(track: &Track) -> String {
     if let Some((id, _)) = built_in().find(|(_, known)| known == track) {
         return id.to_owned();
     }
@@ -87,7 +87,7 @@ pub fn value(track: &Track) -> String {
 ///
 /// # Errors
 /// Fails if the value was cut or changed, or if it holds an invalid track.
-pub fn parse(value: &str) -> Result<Track, LinkError> {
+pub(crate) fn parse(value: &str) -> Result<Track, LinkError> {
     match value.split_once('.') {
         Some((sum, text)) if sum == checksum(text) => {
             Track::parse(text).map_err(LinkError::Invalid)

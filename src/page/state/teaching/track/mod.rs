@@ -3,7 +3,7 @@
 
 #[cfg(test)]
 mod built_in_tests;
-pub mod link;
+pub(crate) mod link;
 mod parse;
 pub(crate) mod participants;
 mod print;
@@ -29,7 +29,7 @@ use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::playground::Challenge;
 
 /// Longest planned time of one item, in minutes.
-pub const MAX_MINUTES: u32 = 600;
+pub(crate) const MAX_MINUTES: u32 = 600;
 /// Planned time of a teacher's own lesson unless the track gives one, in minutes.
 const OWN_MINUTES: u32 = 5;
 /// Planned time of a text slide unless the track gives one, in minutes.
@@ -60,12 +60,12 @@ pub(crate) const UNLISTED: [&str; 4] =
     ["90-minute-hands-on", "90-minute-workshop", "20-minutes", "90-minutes"];
 
 /// Returns the built-in tracks with their ids.
-pub fn built_in() -> impl Iterator<Item = (&'static str, Track)> {
+pub(crate) fn built_in() -> impl Iterator<Item = (&'static str, Track)> {
     BUILT_IN.into_iter().filter_map(|(id, _)| Some((id, Track::built_in(id)?)))
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Track {
+pub(crate) struct Track {
     pub title: Text,
     pub items: Vec<Item>,
     /// Comment lines after the last item, each with its `#`.
@@ -74,7 +74,7 @@ pub struct Track {
 
 /// A lesson, a challenge, a text slide or a break.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Item {
+pub(crate) struct Item {
     pub content: Content,
     /// Planned time, if it is not the lesson's own estimate.
     pub minutes: Option<u32>,
@@ -86,7 +86,7 @@ pub struct Item {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Content {
+pub(crate) enum Content {
     Lesson(LessonPosition),
     Own(Rc<OwnLesson>),
     Challenge(Rc<Challenge>),
@@ -99,7 +99,7 @@ impl Eq for Content {}
 
 /// A teacher's lesson, whose source is part of the track.
 #[derive(Debug, PartialEq, Eq)]
-pub struct OwnLesson {
+pub(crate) struct OwnLesson {
     pub source: Rc<str>,
     title: Text,
     parts: Parts,
@@ -116,14 +116,14 @@ pub(crate) struct Parts {
 
 /// A speaker note.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Note {
+pub(crate) struct Note {
     pub target: NoteTarget,
     pub text: Text,
 }
 
 /// The part of an item that a note belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NoteTarget {
+pub(crate) enum NoteTarget {
     /// The title slide of a lesson.
     Intro,
     /// The nth `beat` statement of the source, from 1.
@@ -152,7 +152,7 @@ impl Content {
     ///
     /// # Errors
     /// Returns the diagnostics of an invalid scenario.
-    pub fn own(source: &str) -> Result<Self, Vec<Diagnostic>> {
+    pub(crate) fn own(source: &str) -> Result<Self, Vec<Diagnostic>> {
         let source: String = split_lines(source).flat_map(|line| [line, "\n"]).collect();
         let program = lockstep_scenario::load(&source)?;
         if let Some(challenge) = Challenge::read(&source) {
@@ -206,7 +206,7 @@ impl Content {
     }
 
     /// Whether `scenario` is this lesson. An edit of a catalogue lesson still counts as it.
-    pub fn is(&self, scenario: &Scenario) -> bool {
+    pub(crate) fn is(&self, scenario: &Scenario) -> bool {
         match self {
             Self::Lesson(position) => scenario.lesson_id() == Some(position.lesson.id),
             Self::Own(own) => own.source == scenario.text,
@@ -215,7 +215,7 @@ impl Content {
     }
 
     /// Returns the id under which a learner's results are recorded.
-    pub fn result_id(&self) -> Option<String> {
+    pub(crate) fn result_id(&self) -> Option<String> {
         match self {
             Self::Lesson(position) => Some(position.lesson.id.to_owned()),
             Self::Own(own) => Some(format!("own-{:016x}", StableHasher::of(&own.source))),
@@ -224,7 +224,7 @@ impl Content {
     }
 
     /// Returns the localized title, with the number of a catalogue lesson.
-    pub fn title(&self, locale: Locale) -> String {
+    pub(crate) fn title(&self, locale: Locale) -> String {
         match self {
             Self::Lesson(position) => position.numbered(position.lesson.title(locale), locale),
             Self::Own(own) if own.title.en.is_empty() => TrackText(locale).untitled_lesson().into(),
@@ -240,7 +240,7 @@ impl Content {
 }
 
 impl Item {
-    pub fn new(content: Content) -> Self {
+    pub(crate) fn new(content: Content) -> Self {
         Self {
             content,
             minutes: None,
@@ -272,7 +272,7 @@ impl Item {
     }
 
     /// Returns the planned time.
-    pub fn planned_minutes(&self) -> u32 {
+    pub(crate) fn planned_minutes(&self) -> u32 {
         self.minutes.unwrap_or(match &self.content {
             Content::Lesson(position) => position.lesson.minutes as u32,
             Content::Slide(_) => SLIDE_MINUTES,
@@ -281,12 +281,17 @@ impl Item {
     }
 
     /// Returns the notes for one part of the item.
-    pub fn notes_for(&self, target: NoteTarget) -> impl Iterator<Item = &Text> {
+    pub(crate) fn notes_for(&self, target: NoteTarget) -> impl Iterator<Item = &Text> {
         self.notes.iter().filter(move |note| note.target == target).map(|note| &note.text)
     }
 
     /// Replaces the nth note of a part, or adds one if there is none. Empty input removes it.
-    pub fn set_note(&mut self, (target, nth): (NoteTarget, usize), input: &str, locale: Locale) {
+    pub(crate) fn set_note(
+        &mut self,
+        (target, nth): (NoteTarget, usize),
+        input: &str,
+        locale: Locale,
+    ) {
         let own = self.notes.iter().enumerate().filter(|(_, note)| note.target == target);
         let index = own.map(|(index, _)| index).nth(nth).unwrap_or_else(|| {
             self.notes.push(Note { target, text: Text::default() });
@@ -299,7 +304,7 @@ impl Item {
 
 /// Replaces the text that is shown in `locale` with one line. If that leaves only the other
 /// language, it serves for both.
-pub fn set_text(text: &mut Text, input: &str, locale: Locale) {
+pub(crate) fn set_text(text: &mut Text, input: &str, locale: Locale) {
     let line = input.split_whitespace().collect::<Vec<_>>().join(" ");
     match (locale, &text.zh) {
         (Locale::Zh, Some(_)) => text.zh = Some(line).filter(|line| !line.is_empty()),
@@ -310,7 +315,7 @@ pub fn set_text(text: &mut Text, input: &str, locale: Locale) {
 
 impl Track {
     /// Returns the built-in track with this id.
-    pub fn built_in(id: &str) -> Option<Self> {
+    pub(crate) fn built_in(id: &str) -> Option<Self> {
         let (_, source) = BUILT_IN.iter().find(|(known, _)| *known == id)?;
         Self::parse(source).ok()
     }
@@ -342,7 +347,7 @@ impl Track {
     }
 
     /// Returns the localized title.
-    pub fn title(&self, locale: Locale) -> &str {
+    pub(crate) fn title(&self, locale: Locale) -> &str {
         match self.title.get(lang(locale)) {
             "" => TrackText(locale).untitled(),
             title => title,
@@ -375,16 +380,16 @@ impl Track {
     }
 
     /// Returns the planned start of an item, in minutes from the start of the track.
-    pub fn start_minutes(&self, index: usize) -> u32 {
+    pub(crate) fn start_minutes(&self, index: usize) -> u32 {
         self.items.iter().take(index).map(Item::planned_minutes).sum()
     }
 
-    pub fn total_minutes(&self) -> u32 {
+    pub(crate) fn total_minutes(&self) -> u32 {
         self.start_minutes(self.items.len())
     }
 
     /// Returns the lessons, with their indices.
-    pub fn lessons(&self) -> impl Iterator<Item = (usize, &Item)> {
+    pub(crate) fn lessons(&self) -> impl Iterator<Item = (usize, &Item)> {
         self.items.iter().enumerate().filter(|(_, item)| item.content.is_lesson())
     }
 

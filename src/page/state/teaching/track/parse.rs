@@ -54,7 +54,7 @@ impl Track {
     ///
     /// # Errors
     /// Returns the first error.
-    pub fn parse(text: &str) -> Result<Self, FormatError> {
+    pub(crate) fn parse(text: &str) -> Result<Self, FormatError> {
         read(text, Self::parse_lines)
     }
 

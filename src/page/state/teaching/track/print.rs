@@ -8,12 +8,12 @@ use crate::state::teaching::slides::Ending;
 
 impl Track {
     /// Returns the track file.
-    pub fn print(&self) -> String {
+    pub(crate) fn print(&self) -> String {
         self.print_with(&[])
     }
 
     /// Like [`Self::print`], but refers to the notes of a built-in track instead of repeating them.
-    pub fn print_short(&self) -> String {
+    pub(crate) fn print_short(&self) -> String {
         self.print_with(&built_in().collect::<Vec<_>>())
     }
 

@@ -14,7 +14,7 @@ use crate::ui::icon::{icon, Icon};
 
 /// Properties of [`CompareMenu`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Callback for application messages.
@@ -23,7 +23,7 @@ pub struct Props {
 
 /// The comparison dialog.
 #[component]
-pub fn CompareMenu(props: &Props) -> Html {
+pub(crate) fn CompareMenu(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = CompareText(frame.locale);
     let dialog = use_dialog(frame.compare_open);
@@ -74,12 +74,12 @@ fn choices(frame: &Frame) -> Vec<(Against, &'static str, String)> {
 }
 
 /// Whether there is a previous source that differs from the current one.
-pub fn has_before(frame: &Frame) -> bool {
+pub(crate) fn has_before(frame: &Frame) -> bool {
     frame.previous_text.as_ref().is_some_and(|text| *text != frame.scenario.text)
 }
 
 /// Returns the ID of a lesson's repaired version, or of the original for a repaired version.
-pub fn counterpart(frame: &Frame) -> Option<&str> {
+pub(crate) fn counterpart(frame: &Frame) -> Option<&str> {
     let id = &*frame.scenario.id;
     let repaired = frame.scenario.program.framing.repaired.as_deref();
     let broken = id.strip_suffix("-repaired");

@@ -6,8 +6,8 @@ mod view;
 
 use lockstep_scenario::Variant;
 use lockstep_view::compare::Side;
-pub use menu::CompareMenu;
-pub use view::ComparisonView;
+pub(crate) use menu::CompareMenu;
+pub(crate) use view::ComparisonView;
 use yew::prelude::*;
 
 use crate::i18n::compare::CompareText;
@@ -19,7 +19,7 @@ use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::Against;
 
 /// Renders a run's badge: a black or white numbered square. Colour is reserved for message groups.
-pub fn sign(side: Side) -> Html {
+pub(crate) fn sign(side: Side) -> Html {
     let number = side.index() + 1;
     html! { <span class="run-sign" data-run={number.to_string()} aria-hidden="true">{ number }</span> }
 }

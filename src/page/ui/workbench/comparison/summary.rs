@@ -22,7 +22,7 @@ use crate::ui::results::WholeRun;
 
 /// The comparison summary.
 #[component]
-pub fn Summary(props: &Props) -> Html {
+pub(crate) fn Summary(props: &Props) -> Html {
     let Props { frame, pair, .. } = props;
     let texts = CompareText(frame.locale);
     let is_open = use_state_eq(|| frame.presenting);

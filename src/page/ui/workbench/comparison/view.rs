@@ -22,7 +22,7 @@ use crate::ui::workbench::verdicts::checked;
 
 /// Properties of [`ComparisonView`].
 #[derive(Clone, Debug, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Current frame of the first run, which includes the second; used for the stages.
     pub frame: Rc<Frame>,
     /// Throttled frame used for text; it may lag during playback.
@@ -44,7 +44,7 @@ impl PartialEq for Props {
 
 /// Two runs side by side.
 #[component]
-pub fn ComparisonView(props: &Props) -> Html {
+pub(crate) fn ComparisonView(props: &Props) -> Html {
     let Props { frame, calm: throttled, pair, on, on_second } = props;
     // A program may mount the view without the app.
     lazy::install();

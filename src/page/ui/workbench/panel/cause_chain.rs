@@ -13,7 +13,7 @@ use crate::state::run::RunData;
 use crate::ui::highlight::subjects;
 
 /// One step of a cause chain.
-pub struct Step {
+pub(crate) struct Step {
     /// Description of the fact.
     pub sentence: String,
     /// Button that seeks to the fact's event.
@@ -29,7 +29,12 @@ pub struct Step {
 }
 
 /// Builds the step for a recorded fact, which may be later than the current event.
-pub fn step(core: &RunData, speaker: &Speaker<'_>, fact: u32, on: &Callback<Msg>) -> Option<Step> {
+pub(crate) fn step(
+    core: &RunData,
+    speaker: &Speaker<'_>,
+    fact: u32,
+    on: &Callback<Msg>,
+) -> Option<Step> {
     let record = core.session.recorded_facts().get(fact as usize)?;
     let about: Rc<[Subject]> = subjects(&record.fact).into();
     let light = {

@@ -72,12 +72,12 @@ impl Completer {
         self.open.set(open);
     }
 
-    pub fn close(&self) {
+    pub(crate) fn close(&self) {
         self.open.set(None);
     }
 
     /// Updates the list after an edit.
-    pub fn on_input(&self, event: &InputEvent) {
+    pub(crate) fn on_input(&self, event: &InputEvent) {
         let is_keystroke = event.data().is_some_and(|data| data.chars().count() == 1);
         let is_deletion = self.open.is_some() && event.input_type() == "deleteContentBackward";
         match (is_keystroke || is_deletion) && !event.is_composing() {
@@ -87,7 +87,7 @@ impl Completer {
     }
 
     /// Handles the keys of the list. Returns true if the key was one of them.
-    pub fn on_key(&self, event: &KeyboardEvent) -> bool {
+    pub(crate) fn on_key(&self, event: &KeyboardEvent) -> bool {
         let plain = !(event.ctrl_key() || event.meta_key() || event.shift_key());
         match (event.key().as_str(), &*self.open) {
             // Safari marks the Enter that ends IME composition only by its key code.
@@ -133,12 +133,12 @@ impl Completer {
     }
 
     /// Returns the element id of the selected suggestion, while the list is open.
-    pub fn active(&self) -> Option<String> {
+    pub(crate) fn active(&self) -> Option<String> {
         self.open.as_ref().map(|open| format!("{LIST}-{}", open.selected))
     }
 
     /// Renders the list below the word that it completes.
-    pub fn render(&self, locale: Locale) -> Html {
+    pub(crate) fn render(&self, locale: Locale) -> Html {
         let Some(open) = &*self.open else { return Html::default() };
         let (texts, selected) = (ToolsText(locale), &open.items[open.selected]);
         let before = &open.text[..selected.replaces.start];

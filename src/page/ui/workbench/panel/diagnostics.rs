@@ -8,7 +8,7 @@ use crate::i18n::{diagnostics, input, Locale};
 use crate::ui::icon::{sized, Icon};
 
 /// Callbacks for the card's buttons. The argument is the index of the diagnostic.
-pub struct DiagnosticCallbacks {
+pub(crate) struct DiagnosticCallbacks {
     /// Moves the caret to the diagnostic's position.
     pub place: Callback<usize>,
     /// Applies the suggested fix.
@@ -18,7 +18,7 @@ pub struct DiagnosticCallbacks {
 }
 
 /// Renders the diagnostic at `index`; `line` is its source line. `foreign` replaces its message.
-pub fn problem_card(
+pub(crate) fn problem_card(
     problems: &[Diagnostic],
     index: usize,
     line: &str,

@@ -20,7 +20,7 @@ fn now_ms() -> u64 {
 }
 
 /// Takes over the draft that a released version stored for lesson `id` or for `source`.
-pub fn migrate(id: &str, source: &str) {
+pub(crate) fn migrate(id: &str, source: &str) {
     draft_keys::migrate(id, source);
     if let Some(draft) = kept(source) {
         recent::include(&draft, now_ms());
@@ -28,7 +28,7 @@ pub fn migrate(id: &str, source: &str) {
 }
 
 /// Saves the draft of the source `of`, or removes it if `draft` is `None`.
-pub fn keep(of: &str, draft: Option<&str>) {
+pub(crate) fn keep(of: &str, draft: Option<&str>) {
     let name = key(of);
     if let Some(draft) = draft {
         storage::write(&DRAFT, &name, draft);
@@ -57,12 +57,12 @@ pub(crate) fn record_run(text: &str) {
 }
 
 /// Returns the saved draft of the source `of`, if it differs from that source.
-pub fn kept(of: &str) -> Option<String> {
+pub(crate) fn kept(of: &str) -> Option<String> {
     storage::read(Area::Tab, &key(of)).filter(|draft| draft != of)
 }
 
 /// Whether this source was being edited before the page was reloaded. Clears the marker.
-pub fn was_open(of: &str) -> bool {
+pub(crate) fn was_open(of: &str) -> bool {
     let is_open = storage::read(Area::Tab, OPEN) == Some(key(of));
     if is_open {
         close();
@@ -71,6 +71,6 @@ pub fn was_open(of: &str) -> bool {
 }
 
 /// Clears the marker of the most recently edited draft.
-pub fn close() {
+pub(crate) fn close() {
     storage::remove(Area::Tab, OPEN);
 }

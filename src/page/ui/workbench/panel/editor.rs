@@ -26,7 +26,7 @@ use crate::ui::prose::prose;
 
 /// Edited source that has not been run yet.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Draft {
+pub(crate) struct Draft {
     /// The edited source.
     pub text: Rc<str>,
 }
@@ -34,7 +34,7 @@ pub struct Draft {
 /// Properties of [`Editor`]. They hold only the parts of a frame that the editor uses, so that
 /// playback does not re-render it.
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// The running scenario.
     pub scenario: Rc<Scenario>,
     /// Source of the running scenario, including manual actions.
@@ -57,7 +57,7 @@ pub struct Props {
 
 /// The scenario editor.
 #[component]
-pub fn Editor(props: &Props) -> Html {
+pub(crate) fn Editor(props: &Props) -> Html {
     let Props { scenario, running, offered, hint, before, locale, core, on, draft } = props;
     let locale = *locale;
     let texts = EditorText(locale);

@@ -20,7 +20,7 @@ use crate::ui::download::save;
 use crate::ui::icon::{icon, sized, Icon};
 
 /// Editor state shown by the toolbar.
-pub struct Edited<'a> {
+pub(crate) struct Edited<'a> {
     /// File name without extension; empty for a custom scenario.
     pub id: &'a str,
     /// Source in the editor.
@@ -42,7 +42,7 @@ pub struct Edited<'a> {
 }
 
 /// Renders the toolbar.
-pub fn bar(
+pub(crate) fn bar(
     edited: &Edited<'_>,
     texts: EditorText,
     picker: &NodeRef,

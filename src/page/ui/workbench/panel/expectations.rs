@@ -20,7 +20,7 @@ const MAX_FACTS: usize = 4;
 
 /// Result of compiling and running a source in the background.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Checked {
+pub(crate) struct Checked {
     /// The checked source.
     pub text: Rc<str>,
     /// Compile errors.
@@ -37,7 +37,7 @@ pub struct Checked {
 
 /// An expectation and its result.
 #[derive(Clone, Debug, PartialEq)]
-pub struct VerdictView {
+pub(crate) struct VerdictView {
     /// Source line.
     pub line: u32,
     /// Source text of the expectation.
@@ -54,7 +54,7 @@ pub struct VerdictView {
 
 impl Checked {
     /// Creates the result for a source with compile errors.
-    pub fn invalid(text: Rc<str>, mut problems: Vec<Diagnostic>) -> Self {
+    pub(crate) fn invalid(text: Rc<str>, mut problems: Vec<Diagnostic>) -> Self {
         let foreign = lockstep_scenario::recognize(&text).err();
         if foreign.is_some() {
             problems.truncate(1);
@@ -72,7 +72,7 @@ fn expected(lesson: Option<&str>) -> Vec<String> {
 }
 
 /// Describes the verdicts of a run. `lesson` is the source of the unedited lesson, if any.
-pub fn verdict_views(
+pub(crate) fn verdict_views(
     verdicts: &[Verdict],
     program: &Program,
     session: &Session,
@@ -111,7 +111,7 @@ pub fn verdict_views(
 
 /// State of a goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum GoalState {
+pub(crate) enum GoalState {
     /// The condition holds.
     Reached,
     /// The condition does not hold, or not yet.
@@ -119,7 +119,7 @@ pub enum GoalState {
 }
 
 /// Evaluates the scenario's goals at the current time.
-pub fn goal_states(frame: &Frame) -> Vec<GoalState> {
+pub(crate) fn goal_states(frame: &Frame) -> Vec<GoalState> {
     let core = frame.core.read();
     let program = &frame.scenario.program;
     let evidence = Evidence::of(&core.session, frame.now_ms, frame.now_ms >= program.until_ms);
@@ -133,7 +133,7 @@ pub fn goal_states(frame: &Frame) -> Vec<GoalState> {
 
 /// Renders the list of expectations. `checked` is `None` before the first check; `onseek` is `None`
 /// while the checked source is not the running one.
-pub fn verdict_list(
+pub(crate) fn verdict_list(
     checked: Option<&Checked>,
     locale: Locale,
     online: &Callback<u32>,

@@ -7,7 +7,7 @@ use super::breakable;
 
 /// One row of the table.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Line {
+pub(crate) struct Line {
     /// Name, as RocketMQ spells it where it has one.
     pub name: AttrValue,
     /// Value with its unit.
@@ -16,14 +16,14 @@ pub struct Line {
 
 impl Line {
     /// Creates a row.
-    pub fn new(name: &'static str, value: impl Into<AttrValue>) -> Self {
+    pub(crate) fn new(name: &'static str, value: impl Into<AttrValue>) -> Self {
         Self { name: AttrValue::Static(name), value: value.into() }
     }
 }
 
 /// Fields of the selected entity before and after the last step, used to mark changed values.
 #[derive(Default)]
-pub struct FieldHistory {
+pub(crate) struct FieldHistory {
     of: Option<(Subject, u32)>,
     event: u32,
     now: Vec<Line>,
@@ -32,7 +32,7 @@ pub struct FieldHistory {
 
 impl FieldHistory {
     /// Records the fields at `event`. `of` is the entity and the run's generation.
-    pub fn update(&mut self, of: (Subject, u32), event: u32, lines: &[Line]) {
+    pub(crate) fn update(&mut self, of: (Subject, u32), event: u32, lines: &[Line]) {
         if self.of != Some(of) {
             *self = Self { of: Some(of), event, now: lines.to_vec(), before: Vec::new() };
         } else if self.event != event {
@@ -42,18 +42,18 @@ impl FieldHistory {
     }
 
     /// Whether the last step added or changed this field.
-    pub fn is_new(&self, line: &Line) -> bool {
+    pub(crate) fn is_new(&self, line: &Line) -> bool {
         !self.before.is_empty() && !self.before.contains(line)
     }
 }
 
 /// Renders a table of fields.
-pub fn table(lines: Vec<Line>) -> Html {
+pub(crate) fn table(lines: Vec<Line>) -> Html {
     marked(lines, &|_| false)
 }
 
 /// Renders a table of fields, marking those for which `changed` returns true.
-pub fn marked(lines: Vec<Line>, changed: &dyn Fn(&Line) -> bool) -> Html {
+pub(crate) fn marked(lines: Vec<Line>, changed: &dyn Fn(&Line) -> bool) -> Html {
     html! {
         <dl class="fields">
             { for lines.into_iter().enumerate().map(|(index, line)| {

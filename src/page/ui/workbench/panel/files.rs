@@ -8,13 +8,13 @@ use web_sys::{File, FileReader, HtmlInputElement, TextDecoder, TextDecoderOption
 use yew::prelude::*;
 
 /// File size limit, far above the size of any lesson. The editor lays out every line.
-pub const MAX_BYTES: u32 = 250_000;
+pub(crate) const MAX_BYTES: u32 = 250_000;
 
 /// The text of a file, and a notice if its encoding was guessed.
 pub(crate) type Opened = Result<(String, Option<Warning>), InputError>;
 
 /// Reads the scenario file chosen in `input` and emits it on `done`, or emits `too_large`.
-pub fn read(
+pub(crate) fn read(
     input: &HtmlInputElement,
     done: Callback<Opened>,
     too_large: &Callback<()>,
@@ -27,7 +27,7 @@ pub fn read(
 }
 
 /// Like [`read`], for any text file of up to `max_bytes`.
-pub fn read_text(
+pub(crate) fn read_text(
     input: &HtmlInputElement,
     max_bytes: u32,
     done: Callback<Opened>,

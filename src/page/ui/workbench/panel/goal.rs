@@ -15,7 +15,12 @@ use crate::ui::icon::{die, sized, Icon};
 
 /// Renders the "goal reached" card with a link to the next lesson. `runs` is false for a draft that
 /// has not been run.
-pub fn reached_card(scenario: &Scenario, runs: bool, locale: Locale, on: &Callback<Msg>) -> Html {
+pub(crate) fn reached_card(
+    scenario: &Scenario,
+    runs: bool,
+    locale: Locale,
+    on: &Callback<Msg>,
+) -> Html {
     let texts = PanelText(locale);
     let next = scenario.lesson_id().and_then(next_of).filter(|_| runs);
     let words = match (runs, &scenario.changed) {
@@ -60,7 +65,7 @@ pub(super) fn lucky_card(doubt: &Doubt, locale: Locale) -> Html {
 }
 
 /// Returns the last opened hint of the last goal that has one, or else the first goal's text.
-pub fn last_hint(frame: &Frame) -> Option<String> {
+pub(crate) fn last_hint(frame: &Frame) -> Option<String> {
     let goals = frame.scenario.program.goals.iter().enumerate();
     let mut hints = goals.filter_map(|(index, goal)| {
         let open = frame.given.hints(index).min(goal.hints.len());

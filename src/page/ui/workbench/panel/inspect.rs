@@ -18,7 +18,7 @@ use crate::state::run::RunData;
 const MAX_RECENT: usize = 8;
 
 /// Renders an entity's fields and its recent events.
-pub fn inspect(
+pub(crate) fn inspect(
     frame: &Frame,
     subject: Subject,
     on: &Callback<Msg>,
@@ -67,7 +67,7 @@ fn by_group(frame: &Frame, core: &RunData, subject: Subject, texts: PanelText) -
 }
 
 /// Returns the title and subtitle for an entity.
-pub fn title_of(frame: &Frame, core: &RunData, subject: Subject) -> (String, String) {
+pub(crate) fn title_of(frame: &Frame, core: &RunData, subject: Subject) -> (String, String) {
     let world = core.session.world();
     let shared = &world.shared;
     let speaker = Speaker { world: core.session.world(), locale: frame.locale };
@@ -96,7 +96,7 @@ pub fn title_of(frame: &Frame, core: &RunData, subject: Subject) -> (String, Str
 }
 
 /// Renders the latest facts about an entity, newest first, each with a link to its time.
-pub fn recent_events(
+pub(crate) fn recent_events(
     frame: &Frame,
     core: &RunData,
     subject: Subject,

@@ -11,7 +11,7 @@ use lockstep_sim::protocol::message::Record;
 use lockstep_sim::protocol::property::Strategy;
 use lockstep_sim::runtime::names::Names;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::commit_log::scheduled_record;
+use lockstep_view::scheduled::scheduled_record;
 use lockstep_view::stage::TokenState;
 
 use super::fields::Line;
@@ -22,7 +22,7 @@ use crate::state::frame::Frame;
 use crate::state::run::RunData;
 
 /// Returns the fields of an entity.
-pub fn fields_of(frame: &Frame, core: &RunData, subject: Subject) -> Vec<Line> {
+pub(crate) fn fields_of(frame: &Frame, core: &RunData, subject: Subject) -> Vec<Line> {
     match subject {
         Subject::Message(msg) => message(frame, core, msg),
         Subject::Queue(queue) | Subject::Lock(queue) => queue_fields(frame, core, queue),
@@ -38,7 +38,7 @@ fn group_shown(frame: &Frame) -> Option<GroupId> {
 }
 
 /// Formats a duration in ms.
-pub fn ms(value: Ms) -> String {
+pub(crate) fn ms(value: Ms) -> String {
     format!("{} ms", number(value))
 }
 

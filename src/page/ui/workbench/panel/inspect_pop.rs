@@ -15,7 +15,12 @@ use crate::i18n::sentence::queue_name;
 use crate::i18n::{clock, number};
 
 /// Returns the broker's POP state for a consumer group and queue.
-pub fn queue(world: &World, broker: &Broker, group: GroupId, queue: MessageQueue) -> Vec<Line> {
+pub(crate) fn queue(
+    world: &World,
+    broker: &Broker,
+    group: GroupId,
+    queue: MessageQueue,
+) -> Vec<Line> {
     let key = (group, queue);
     let mut lines = Vec::new();
     if let Some(offset) = broker.pending_resets.get(&key) {
@@ -93,7 +98,7 @@ fn attempt(world: &World, id: Option<AttemptId>) -> String {
 }
 
 /// Returns a gRPC consumer's settings, receive loops and cached messages.
-pub fn client(world: &World, client: &GrpcClient) -> Vec<Line> {
+pub(crate) fn client(world: &World, client: &GrpcClient) -> Vec<Line> {
     let names = &world.shared.names;
     let kind = match client.kind {
         GrpcKind::Push => "PUSH_CONSUMER",
@@ -153,7 +158,7 @@ fn backoff(backoff: &Backoff) -> String {
 }
 
 /// Returns the deliveries of a message held by gRPC consumers, with the proxy's renewal state.
-pub fn message(world: &World, msg: MsgId) -> Vec<Line> {
+pub(crate) fn message(world: &World, msg: MsgId) -> Vec<Line> {
     let mut lines = Vec::new();
     for client in world.clients.iter().filter_map(|process| process.grpc()) {
         let all = client.lanes.iter().flat_map(|lane| &lane.messages).chain(&client.held);

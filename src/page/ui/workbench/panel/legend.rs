@@ -14,7 +14,7 @@ use crate::ui::token::sample;
 
 /// Properties of [`Legend`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Localized texts.
     pub text: StageText,
     /// The run, its generation and its end time, which determine the listed states.
@@ -27,7 +27,7 @@ pub struct Props {
 
 impl Props {
     /// Determines the legend entries that a frame needs.
-    pub fn of(frame: &Frame) -> Self {
+    pub(crate) fn of(frame: &Frame) -> Self {
         let view = &*frame.stage;
         let mut slots = view.lanes.iter().flat_map(|lane| &lane.slots);
         Self {
@@ -41,7 +41,7 @@ impl Props {
 
 /// The legend below the explanation.
 #[component]
-pub fn Legend(props: &Props) -> Html {
+pub(crate) fn Legend(props: &Props) -> Html {
     let Props { text, run, shown, passed } = props;
     let of_run =
         use_memo(run.clone(), |(run, _, until_ms)| States::of_run(&run.read().session, *until_ms));

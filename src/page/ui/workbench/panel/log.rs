@@ -34,7 +34,7 @@ const SEARCH_BUDGET: usize = 8_000;
 
 /// Filter settings of the log.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Filter {
+pub(crate) struct Filter {
     /// Search query.
     pub words: String,
     /// Bit set of the enabled [`LogKind`]s.
@@ -99,7 +99,7 @@ fn client_line(world: &World, record: &FactRecord) -> Option<String> {
 
 /// Properties of [`LogTab`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Callback for application messages.
@@ -110,7 +110,7 @@ pub struct Props {
 
 /// The Log tab.
 #[component]
-pub fn LogTab(props: &Props) -> Html {
+pub(crate) fn LogTab(props: &Props) -> Html {
     let Props { frame, on, filter } = props;
     let texts = LogText(frame.locale);
     let hits = use_mut_ref(|| (None::<SearchKey>, [Hits::default(), Hits::default()]));

@@ -18,7 +18,7 @@ use crate::state::run::RunData;
 const MAX_LISTED: usize = 50;
 
 /// Renders the result of a lookup; hidden if the query names no key, tag or message group key.
-pub fn results(frame: &Frame, run: &RunData, search: &Search, on: &Callback<Msg>) -> Html {
+pub(crate) fn results(frame: &Frame, run: &RunData, search: &Search, on: &Callback<Msg>) -> Html {
     let world = run.session.world();
     let Some(found) = search.messages(&world.shared) else {
         return html! { <div key="lookup" hidden=true></div> };

@@ -50,10 +50,10 @@ mod violation;
 mod warnings;
 mod why;
 
-pub use crate::ui::prose::{breakable, prose};
-pub use editor::Draft;
-pub use log::Filter;
-pub use routing::Bench;
+pub(crate) use crate::ui::prose::{breakable, prose};
+pub(crate) use editor::Draft;
+pub(crate) use log::Filter;
+pub(crate) use routing::Bench;
 pub(crate) use {
     expectations::{goal_states, GoalState},
     setup::Field,
@@ -62,7 +62,7 @@ pub(crate) use {
 
 /// Properties of [`Panel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Callback for application messages.
@@ -92,7 +92,7 @@ fn name(tab: Tab, texts: PanelText) -> &'static str {
 
 /// The side panel.
 #[component]
-pub fn Panel(props: &Props) -> Html {
+pub(crate) fn Panel(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = PanelText(frame.locale);
     let tab = if frame.tab == Tab::Lesson { Tab::Why } else { frame.tab };

@@ -22,7 +22,7 @@ enum Look {
 }
 
 /// Returns the colours of the message labels in a line.
-pub fn hues(names: &Names, line: &str) -> Vec<Hue> {
+pub(crate) fn hues(names: &Names, line: &str) -> Vec<Hue> {
     let code = line.split('#').next().unwrap_or_default();
     pieces(code)
         .filter(|(_, is_label)| *is_label)
@@ -31,13 +31,13 @@ pub fn hues(names: &Names, line: &str) -> Vec<Hue> {
 }
 
 /// Returns the column and width of each error on a line.
-pub fn wrong<'a>(spans: impl Iterator<Item = &'a Span>, line: u32) -> Vec<(u32, u32)> {
+pub(crate) fn wrong<'a>(spans: impl Iterator<Item = &'a Span>, line: u32) -> Vec<(u32, u32)> {
     spans.filter(|span| span.line == line).map(|span| (span.column, span.width.max(1))).collect()
 }
 
 /// Renders one line. `hues` holds its label colours in order; `wrong` holds the column and width of
 /// each error.
-pub fn code_line(number: u32, text: &str, hues: &[Hue], wrong: &[(u32, u32)]) -> Html {
+pub(crate) fn code_line(number: u32, text: &str, hues: &[Hue], wrong: &[(u32, u32)]) -> Html {
     let looks = looks(text, hues);
     let mut runs: Vec<(Look, bool, String)> = Vec::new();
     for (index, (c, look)) in looks.into_iter().enumerate() {

@@ -13,12 +13,12 @@ use crate::ui::select::{Choice, Select};
 const TWO_COLUMNS_PX: u32 = 680;
 
 /// Whether two columns of cards fit.
-pub fn fits_two_columns(width: u32) -> bool {
+pub(crate) fn fits_two_columns(width: u32) -> bool {
     width >= TWO_COLUMNS_PX
 }
 
 /// Renders the toolbar above the views.
-pub fn bar(
+pub(crate) fn bar(
     tab: Tab,
     locale: Locale,
     wide: &UseStateHandle<bool>,
@@ -67,7 +67,7 @@ fn range_choice(locale: Locale, range: &UseStateHandle<Range>) -> Html {
 }
 
 /// Renders a card with a heading, a note below it and `side` to the right of the heading.
-pub fn card(key: &'static str, title: &str, note: &str, side: Html, body: Html) -> Html {
+pub(crate) fn card(key: &'static str, title: &str, note: &str, side: Html, body: Html) -> Html {
     html! {
         <section {key} class={classes!("view-card", key)} aria-label={title.to_owned()}>
             <header><h3>{ title.to_owned() }</h3>{ side }</header>
@@ -79,7 +79,7 @@ pub fn card(key: &'static str, title: &str, note: &str, side: Html, body: Html) 
 
 /// A table cell.
 #[derive(Clone, Debug, PartialEq)]
-pub enum TableCell {
+pub(crate) enum TableCell {
     /// Plain text.
     Text(String),
     /// A button with its label and click handler.
@@ -93,7 +93,7 @@ impl From<String> for TableCell {
 }
 
 /// Renders a table in its own scroll container.
-pub fn table(name: &str, head: Vec<String>, rows: Vec<Vec<TableCell>>) -> Html {
+pub(crate) fn table(name: &str, head: Vec<String>, rows: Vec<Vec<TableCell>>) -> Html {
     let cell = |(place, cell): (usize, TableCell)| {
         let content = match cell {
             TableCell::Text(text) => Html::from(text),

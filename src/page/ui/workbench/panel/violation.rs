@@ -18,7 +18,7 @@ use crate::state::selected_violation::SelectedViolation;
 use crate::ui::icon::broken_mark;
 
 /// Renders the report for a guarantee violation.
-pub fn broken(frame: &Frame, violation: &Rc<SelectedViolation>, on: &Callback<Msg>) -> Html {
+pub(crate) fn broken(frame: &Frame, violation: &Rc<SelectedViolation>, on: &Callback<Msg>) -> Html {
     let text = BrokenText(frame.locale);
     let core = frame.core.read();
     let speaker = Speaker { world: &violation.world, locale: frame.locale };

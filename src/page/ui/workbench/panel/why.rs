@@ -188,13 +188,13 @@ fn lifecycle(
 
 /// The explanation of an entity in brief.
 #[derive(Default)]
-pub struct Summary {
+pub(crate) struct Summary {
     pub title: String,
     pub sentence: String,
 }
 
 /// Explains an entity in brief; `None` if it has no explanation.
-pub fn summary(frame: &Frame, subject: Subject) -> Option<Summary> {
+pub(crate) fn summary(frame: &Frame, subject: Subject) -> Option<Summary> {
     let core = frame.core.read();
     let (world, index) = (core.world_at(frame.now_ms), core.ledger());
     let run = Run { world: &world, ..Run::of(&core.session, &index) };

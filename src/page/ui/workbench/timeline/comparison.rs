@@ -18,7 +18,7 @@ use crate::ui::icon::{sized, Icon};
 use crate::ui::workbench::comparison::sign;
 
 /// One row.
-pub struct PairRow {
+pub(crate) struct PairRow {
     /// The run it belongs to; `None` outside a comparison.
     pub side: Option<Side>,
     /// Row content.
@@ -34,7 +34,7 @@ pub struct PairRow {
 }
 
 /// Returns the rows from top to bottom.
-pub fn rows(frame: &Frame, first: &Projection, second: &Projection) -> Vec<PairRow> {
+pub(crate) fn rows(frame: &Frame, first: &Projection, second: &Projection) -> Vec<PairRow> {
     let Some(pair) = &frame.pair else {
         let all = 0..first.rows.len();
         return all.filter_map(|index| row(frame, None, first, index, false)).collect();
@@ -99,7 +99,7 @@ fn row(
 }
 
 /// Returns each timer with the top edge of its row.
-pub fn timers<'a>(
+pub(crate) fn timers<'a>(
     rows: &[PairRow],
     first: &'a Projection,
     second: &'a Projection,
@@ -119,7 +119,7 @@ pub fn timers<'a>(
 }
 
 /// Renders the badges of the runs that a row represents.
-pub fn signs(row: &PairRow) -> Html {
+pub(crate) fn signs(row: &PairRow) -> Html {
     match row.side {
         None => Html::default(),
         Some(_) if row.both => html! { <>{ sign(Side::First) }{ sign(Side::Second) }</> },
@@ -128,12 +128,12 @@ pub fn signs(row: &PairRow) -> Html {
 }
 
 /// Returns the x position of the first divergence.
-pub fn divergence_x(frame: &Frame, sheet: &Sheet) -> Option<f64> {
+pub(crate) fn divergence_x(frame: &Frame, sheet: &Sheet) -> Option<f64> {
     frame.pair.as_ref()?.first.map(|first| sheet.x(first.at_ms))
 }
 
 /// Renders the marker for the first divergence.
-pub fn divergence_marker(frame: &Frame, sheet: &Sheet) -> Html {
+pub(crate) fn divergence_marker(frame: &Frame, sheet: &Sheet) -> Html {
     divergence_x(frame, sheet).map_or_else(Html::default, |x| {
         html! {
             <div key="parting" class="tl-parting" style={format!("left:{}px", Px(x))}>{ sized(Icon::Branch, 14) }</div>

@@ -41,7 +41,7 @@ const ARRANGEMENTS: [Arrangement; 3] =
 
 /// Properties of [`Timeline`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Callback for application messages.
@@ -52,7 +52,7 @@ pub struct Props {
 
 /// The timeline.
 #[component]
-pub fn Timeline(props: &Props) -> Html {
+pub(crate) fn Timeline(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
     let texts = TimelineText(frame.locale);
     let (root, body, tracks) = (use_node_ref(), use_node_ref(), use_node_ref());

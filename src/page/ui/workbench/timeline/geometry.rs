@@ -5,16 +5,16 @@ use std::ops::Range;
 use lockstep_sim::base::ids::Ms;
 
 /// Zoom levels as visible time spans, from 0.1 s to 2 h.
-pub const SPANS_MS: [Ms; 17] = [
+pub(crate) const SPANS_MS: [Ms; 17] = [
     100, 200, 500, 1_000, 2_000, 4_000, 8_000, 16_000, 30_000, 60_000, 120_000, 300_000, 600_000,
     1_200_000, 1_800_000, 3_600_000, 7_200_000,
 ];
 
 /// Initial visible time span.
-pub const FIRST_SPAN_MS: Ms = 16_000;
+pub(crate) const FIRST_SPAN_MS: Ms = 16_000;
 
 /// Row pitch in pixels.
-pub const PITCH: f64 = 32.0;
+pub(crate) const PITCH: f64 = 32.0;
 
 /// Fraction of the width at which the window starts to follow the playhead.
 const FOLLOW_AT: f64 = 0.8;
@@ -30,7 +30,7 @@ const TICK_PX: f64 = 72.0;
 
 /// The visible time window and its sheet: a pre-rendered strip twice as wide that slides under it.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct View {
+pub(crate) struct View {
     /// Start of the visible window.
     pub from_ms: f64,
     /// Visible time span.
@@ -71,7 +71,7 @@ impl Default for View {
 impl View {
     /// Returns the window for a scenario that has just opened. `steps` are the times of its first
     /// and last lesson step; the window zooms in until they fill it. Without steps the zoom stays.
-    pub fn opened(self, steps: Option<(Ms, Ms)>) -> Self {
+    pub(crate) fn opened(self, steps: Option<(Ms, Ms)>) -> Self {
         let rewound = Self { from_ms: 0.0, base_ms: 0.0, follows: true, ..self };
         let Some((first_ms, last_ms)) = steps else { return rewound };
         let fits =
@@ -86,12 +86,12 @@ impl View {
     }
 
     /// Returns the scale in pixels per millisecond.
-    pub fn px_per_ms(&self) -> f64 {
+    pub(crate) fn px_per_ms(&self) -> f64 {
         self.width_px / self.span_ms
     }
 
     /// Returns the range of `count` rows to render: the visible ones plus one on each side.
-    pub fn rows(&self, count: usize) -> Range<usize> {
+    pub(crate) fn rows(&self, count: usize) -> Range<usize> {
         // A negative scroll position saturates to row 0.
         let first = (self.top_px / PITCH) as usize;
         let end = ((self.top_px + self.height_px) / PITCH).ceil() as usize;
@@ -99,28 +99,28 @@ impl View {
     }
 
     /// Returns the x position of a time in the window.
-    pub fn screen_x(&self, at_ms: f64) -> f64 {
+    pub(crate) fn screen_x(&self, at_ms: f64) -> f64 {
         (at_ms - self.from_ms) * self.px_per_ms()
     }
 
     /// Returns the x position of a time on the sheet.
-    pub fn sheet_x(&self, at_ms: Ms) -> f64 {
+    pub(crate) fn sheet_x(&self, at_ms: Ms) -> f64 {
         (at_ms as f64 - self.base_ms) * self.px_per_ms()
     }
 
     /// Returns the sheet's offset relative to the window.
-    pub fn shift_px(&self) -> f64 {
+    pub(crate) fn shift_px(&self) -> f64 {
         (self.base_ms - self.from_ms) * self.px_per_ms()
     }
 
     /// Returns the start and end of the sheet, which covers twice the visible span.
-    pub fn sheet_ms(&self) -> (Ms, Ms) {
+    pub(crate) fn sheet_ms(&self) -> (Ms, Ms) {
         (self.base_ms as Ms, (self.base_ms + 2.0 * self.span_ms) as Ms)
     }
 
     /// Moves the playhead to a fraction of the width and returns its time. The window does not
     /// move.
-    pub fn point_at(&mut self, share: f64) -> Ms {
+    pub(crate) fn point_at(&mut self, share: f64) -> Ms {
         self.playhead_ms = (self.from_ms + share * self.span_ms).round().max(self.from_ms.ceil());
         self.follows_at = ((self.playhead_ms - self.from_ms) / self.span_ms).max(FOLLOW_AT);
         self.follows = true;
@@ -128,7 +128,7 @@ impl View {
     }
 
     /// Moves the window with the playhead if following. Returns whether a new sheet is needed.
-    pub fn follow(&mut self, now_ms: f64) -> bool {
+    pub(crate) fn follow(&mut self, now_ms: f64) -> bool {
         // Scrubbing may have raised the threshold; lower it gradually as the playhead moves.
         let gone = (now_ms - self.playhead_ms).abs() / self.span_ms;
         self.follows_at = (self.follows_at - gone).max(FOLLOW_AT);
@@ -156,7 +156,7 @@ impl View {
     }
 
     /// Changes the visible span, keeping `keep_ms` at the same position if it is visible.
-    pub fn zoom(&mut self, span_ms: Ms, keep_ms: f64) {
+    pub(crate) fn zoom(&mut self, span_ms: Ms, keep_ms: f64) {
         let share = ((keep_ms - self.from_ms) / self.span_ms).clamp(0.0, 1.0);
         self.span_ms = span_ms as f64;
         self.from_ms = (keep_ms - share * self.span_ms).max(0.0);
@@ -164,21 +164,21 @@ impl View {
     }
 
     /// Moves the window by a fraction of its width.
-    pub fn pan(&mut self, share: f64) {
+    pub(crate) fn pan(&mut self, share: f64) {
         self.from_ms = (self.from_ms + share * self.span_ms).max(0.0);
         self.follows = false;
         self.renew_sheet();
     }
 
     /// Centres the window on a time.
-    pub fn centre(&mut self, at_ms: f64) {
+    pub(crate) fn centre(&mut self, at_ms: f64) {
         self.from_ms = (at_ms - self.span_ms / 2.0).max(0.0);
         self.follows = false;
         self.renew_sheet();
     }
 
     /// Zooms and pans to show a time range with a margin on each side.
-    pub fn show(&mut self, (from_ms, to_ms): (Ms, Ms)) {
+    pub(crate) fn show(&mut self, (from_ms, to_ms): (Ms, Ms)) {
         let least_ms = (to_ms - from_ms) * 5 / 4;
         let span_ms = SPANS_MS.iter().copied().find(|ms| *ms >= least_ms);
         self.span_ms = span_ms.unwrap_or(SPANS_MS[SPANS_MS.len() - 1]) as f64;
@@ -187,7 +187,7 @@ impl View {
     }
 
     /// Returns the next zoom level; `closer` selects a shorter span.
-    pub fn next_span(&self, closer: bool) -> Ms {
+    pub(crate) fn next_span(&self, closer: bool) -> Ms {
         let now_ms = self.span_ms.round() as Ms;
         let next = if closer {
             SPANS_MS.iter().rev().find(|ms| **ms < now_ms)
@@ -198,7 +198,7 @@ impl View {
     }
 
     /// Returns the interval between ticks.
-    pub fn tick_ms(&self) -> Ms {
+    pub(crate) fn tick_ms(&self) -> Ms {
         const STEPS_MS: [Ms; 22] = [
             1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000,
             120_000, 300_000, 600_000, 1_800_000, 3_600_000, 7_200_000, 14_400_000,
@@ -208,7 +208,7 @@ impl View {
     }
 
     /// Returns the tick times on the sheet.
-    pub fn ticks(&self) -> impl Iterator<Item = Ms> {
+    pub(crate) fn ticks(&self) -> impl Iterator<Item = Ms> {
         let step_ms = self.tick_ms();
         let (from_ms, to_ms) = self.sheet_ms();
         let first = from_ms.div_euclid(step_ms) + i64::from(from_ms.rem_euclid(step_ms) > 0);
@@ -217,7 +217,7 @@ impl View {
 }
 
 /// Formats a tick label with its unit, at the precision that `step_ms` needs.
-pub fn tick_text(at_ms: Ms, step_ms: Ms) -> String {
+pub(crate) fn tick_text(at_ms: Ms, step_ms: Ms) -> String {
     let (hours, minutes) = (at_ms / 3_600_000, at_ms / 60_000 % 60);
     let seconds_ms = at_ms % 60_000;
     if step_ms < 1_000 {
@@ -247,12 +247,12 @@ pub fn tick_text(at_ms: Ms, step_ms: Ms) -> String {
 }
 
 /// Formats a span for the zoom control: `16 s`, `0.5 s`, `2 m`.
-pub fn span_text(span_ms: Ms) -> String {
+pub(crate) fn span_text(span_ms: Ms) -> String {
     tick_text(span_ms, if span_ms < 1_000 { 100 } else { 1_000 })
 }
 
 /// A pixel length, displayed to one decimal place without the cost of float formatting.
-pub struct Px(pub f64);
+pub(crate) struct Px(pub f64);
 
 impl std::fmt::Display for Px {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -282,12 +282,12 @@ impl std::fmt::Display for Px {
 }
 
 /// Estimates the width of a label at 11 px and weight 650.
-pub fn label_px(label: &str) -> f64 {
+pub(crate) fn label_px(label: &str) -> f64 {
     label.chars().map(|c| if c.is_ascii() { 7.4 } else { 11.5 }).sum()
 }
 
 /// Groups ascending positions into runs whose neighbours are less than `room` apart.
-pub fn clusters(places: &[f64], room: f64) -> Vec<Range<usize>> {
+pub(crate) fn clusters(places: &[f64], room: f64) -> Vec<Range<usize>> {
     let mut clusters: Vec<Range<usize>> = Vec::new();
     for (index, place) in places.iter().enumerate() {
         match clusters.last_mut() {
@@ -300,7 +300,7 @@ pub fn clusters(places: &[f64], room: f64) -> Vec<Range<usize>> {
 
 /// Returns the gaps of a band that are at least `need` wide, for placing the owner's name. `busy`
 /// holds the occupied ranges, sorted by start.
-pub fn free((from, to): (f64, f64), need: f64, busy: Vec<(f64, f64)>) -> Vec<(f64, f64)> {
+pub(crate) fn free((from, to): (f64, f64), need: f64, busy: Vec<(f64, f64)>) -> Vec<(f64, f64)> {
     let mut stretches = Vec::new();
     let mut begin = from;
     for (start, end) in busy.into_iter().chain([(to, to)]) {

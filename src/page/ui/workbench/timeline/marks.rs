@@ -29,14 +29,14 @@ const MAX_WORDS: usize = 40;
 const BEAT_PX: f64 = 19.0;
 
 /// Overhang of the marks row to the left of the tracks, in pixels.
-pub const MARGIN_PX: f64 = 12.0;
+pub(crate) const MARGIN_PX: f64 = 12.0;
 
 /// Half-widths of a single step's mark, a merged mark and a bookmark.
 const HALF_PX: [f64; 3] = [8.5, 15.5, 9.0];
 
 /// One mark.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MarkView {
+pub(crate) struct MarkView {
     /// Time of the mark.
     pub at_ms: Ms,
     /// Kind and content.
@@ -45,7 +45,7 @@ pub struct MarkView {
 
 /// Kind and content of a mark.
 #[derive(Clone, Debug, PartialEq)]
-pub enum MarkLook {
+pub(crate) enum MarkLook {
     /// One or more lesson steps.
     Beats(Beats),
     /// A labelled tick; the label is empty if it does not fit.
@@ -58,7 +58,7 @@ pub enum MarkLook {
 
 /// Label of a tick.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Word {
+pub(crate) struct Word {
     text: AttrValue,
     /// Offset of the label's centre to the right of the tick, in pixels.
     aside: f64,
@@ -66,7 +66,7 @@ pub struct Word {
 
 /// A lesson step, or several that are too close together for separate marks.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Beats {
+pub(crate) struct Beats {
     /// Zero-based index of the first step.
     pub first: usize,
     /// Zero-based index of the last step.
@@ -102,7 +102,7 @@ pub(super) fn label(
 }
 
 /// Returns the label of a mark, or `None` if the event is not shown.
-pub fn word(
+pub(crate) fn word(
     kind: &MarkKind,
     core: &RunData,
     frame: &Frame,
@@ -135,7 +135,7 @@ pub fn word(
 }
 
 /// Returns the command at an index of the journal.
-pub fn command_of(core: &RunData, index: u32) -> Option<&Command> {
+pub(crate) fn command_of(core: &RunData, index: u32) -> Option<&Command> {
     core.session.journal().get(index as usize).map(|(_, command)| command)
 }
 
@@ -241,7 +241,7 @@ fn around(x: f64, width: f64) -> (f64, f64) {
 }
 
 /// Renders the rows' pending timers as labelled dotted lines.
-pub fn row_timers(timers: &[(&TimerView, f64)], view: &Sheet) -> Html {
+pub(crate) fn row_timers(timers: &[(&TimerView, f64)], view: &Sheet) -> Html {
     html! {<>
         { for timers.iter().enumerate().map(|(index, (timer, top))| html! {
             <div key={format!("{index}-{}", timer.due_ms)} class="tl-timer"
@@ -253,7 +253,7 @@ pub fn row_timers(timers: &[(&TimerView, f64)], view: &Sheet) -> Html {
 }
 
 /// Renders the row of marks.
-pub fn marks(
+pub(crate) fn marks(
     view: &Sheet,
     marks: &[MarkView],
     marked: bool,

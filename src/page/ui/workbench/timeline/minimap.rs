@@ -20,7 +20,7 @@ const LONGER: f64 = 1.2;
 
 /// Renders the minimap, hidden if the whole run is visible. The paint loop moves its viewport and
 /// playhead.
-pub fn map(
+pub(crate) fn map(
     frame: &Frame,
     view: &View,
     projection: &Projection,
@@ -45,7 +45,7 @@ pub fn map(
 }
 
 /// Whether the run is long enough to need the minimap.
-pub fn is_longer(end_ms: Ms, view: &View) -> bool {
+pub(crate) fn is_longer(end_ms: Ms, view: &View) -> bool {
     end_ms as f64 >= view.span_ms * LONGER
 }
 
@@ -63,13 +63,13 @@ fn ticks(places: impl Iterator<Item = f64>) -> String {
 }
 
 /// Returns the number of activity columns for a width.
-pub fn columns(width_px: f64) -> usize {
+pub(crate) fn columns(width_px: f64) -> usize {
     (width_px / COLUMN_PX).max(1.0) as usize
 }
 
 /// Returns the activity histogram as a path, scaled to the busiest column. Non-empty columns are at
 /// least one pixel high.
-pub fn activity_path(counts: &[u32]) -> String {
+pub(crate) fn activity_path(counts: &[u32]) -> String {
     let most = f64::from(counts.iter().copied().max().unwrap_or(0).max(1));
     let mut d = String::new();
     for (index, count) in counts.iter().enumerate().filter(|(_, count)| **count > 0) {

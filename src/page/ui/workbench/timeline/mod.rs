@@ -7,11 +7,11 @@
 mod comparison;
 #[cfg(target_arch = "wasm32")]
 mod component;
-pub mod geometry;
+pub(crate) mod geometry;
 #[cfg(target_arch = "wasm32")]
 mod heading;
 #[cfg(target_arch = "wasm32")]
-pub mod marks;
+pub(crate) mod marks;
 #[cfg(target_arch = "wasm32")]
 mod minimap;
 #[cfg(target_arch = "wasm32")]
@@ -30,7 +30,7 @@ mod ruler;
 mod size;
 
 #[cfg(target_arch = "wasm32")]
-pub use component::Timeline;
+pub(crate) use component::Timeline;
 
 /// The visible window, shared by the component, the pointer handlers and the paint loop.
 #[cfg(target_arch = "wasm32")]

@@ -56,7 +56,7 @@ struct HandlerState {
 
 /// Event handlers of the timeline, created once.
 #[derive(Clone)]
-pub struct Handlers {
+pub(crate) struct Handlers {
     /// Begins a drag.
     pub down: Callback<PointerEvent>,
     /// Continues a drag.
@@ -87,7 +87,7 @@ pub struct Handlers {
 
 /// Event handlers of the minimap, where clicking or dragging moves the window.
 #[derive(Clone)]
-pub struct MinimapHandlers {
+pub(crate) struct MinimapHandlers {
     /// Begins a drag.
     pub down: Callback<PointerEvent>,
     /// Continues a drag.

@@ -27,7 +27,7 @@ const TOUCH_PX: f64 = 0.5;
 
 /// A row's content with its labels and colours resolved.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Named {
+pub(crate) struct Named {
     /// Row content.
     pub row: RowView,
     /// Label and colour of each bar's message, in the order of the bars.
@@ -45,7 +45,7 @@ pub struct Named {
 
 /// Properties of [`Row`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// The run it belongs to, in a comparison.
     pub side: Option<Side>,
     /// Row content.
@@ -58,7 +58,7 @@ pub struct Props {
 
 /// The parts of a [`View`] that determine positions on a sheet.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Sheet {
+pub(crate) struct Sheet {
     /// Start of the sheet.
     pub base_ms: f64,
     /// Visible time span.
@@ -75,13 +75,13 @@ impl From<View> for Sheet {
 
 impl Sheet {
     /// Returns the x position of a time, clamped to just beyond the sheet's edges.
-    pub fn x(&self, at_ms: Ms) -> f64 {
+    pub(crate) fn x(&self, at_ms: Ms) -> f64 {
         let x = (at_ms.min(1 << 52) as f64 - self.base_ms) * self.width_px / self.span_ms;
         x.clamp(-40.0, self.end() + 40.0)
     }
 
     /// Returns the width of the sheet.
-    pub fn end(&self) -> f64 {
+    pub(crate) fn end(&self) -> f64 {
         2.0 * self.width_px
     }
 
@@ -94,7 +94,7 @@ impl Sheet {
 
 /// One timeline row.
 #[component]
-pub fn Row(props: &Props) -> Html {
+pub(crate) fn Row(props: &Props) -> Html {
     let Props { side, named, view, marked } = props;
     let run = (*side == Some(Side::Second)).then_some("2");
     let row = &named.row;

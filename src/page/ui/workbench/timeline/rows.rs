@@ -30,7 +30,7 @@ const BROKEN_PX: f64 = 18.0;
 
 /// Grouping of the timeline's rows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Arrangement {
+pub(crate) enum Arrangement {
     /// One row for each queue.
     #[default]
     Queues,
@@ -42,7 +42,7 @@ pub enum Arrangement {
 
 /// Label of a row.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Label {
+pub(crate) struct Label {
     /// The subject selected by clicking it.
     pub subject: Subject,
     /// Short name.
@@ -59,7 +59,7 @@ pub struct Label {
 
 /// A pending timer and its row.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TimerView {
+pub(crate) struct TimerView {
     /// Due time.
     pub due_ms: Ms,
     /// Row index.
@@ -70,7 +70,7 @@ pub struct TimerView {
 
 /// Timeline content. Unchanged parts keep their `Rc` between updates.
 #[derive(Clone, Default)]
-pub struct Projection {
+pub(crate) struct Projection {
     /// Total number of rows.
     pub count: usize,
     /// Index of the first rendered row.
@@ -92,7 +92,7 @@ pub struct Projection {
 impl Projection {
     /// Projects a frame for the given window. In a comparison all rows are projected, because their
     /// visibility depends on both runs.
-    pub fn update(&mut self, frame: &Frame, view: &View, arrangement: Arrangement) {
+    pub(crate) fn update(&mut self, frame: &Frame, view: &View, arrangement: Arrangement) {
         let group = frame.stage.group.as_ref().map(|g| GroupId(g.index as u16));
         let core = frame.core.read();
         let shared = &core.session.world().shared;
@@ -311,6 +311,6 @@ fn label(frame: &Frame, shared: &Shared, key: RowKey) -> Label {
 }
 
 /// Returns the colour of a message's message group.
-pub fn hue(shared: &Shared, msg: MsgId) -> Hue {
+pub(crate) fn hue(shared: &Shared, msg: MsgId) -> Hue {
     Hue(stage::hue(&shared.names, shared.message(msg).series))
 }

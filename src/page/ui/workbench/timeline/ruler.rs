@@ -13,7 +13,7 @@ const DIVERGENCE_PX: f64 = 12.0;
 
 /// Properties of [`Ruler`] and [`Lines`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// The sheet to draw on.
     pub sheet: Sheet,
     /// Position of the divergence marker in a comparison.
@@ -27,7 +27,7 @@ fn view_of(Sheet { base_ms, span_ms, width_px }: Sheet) -> View {
 
 /// Tick labels, except those that the divergence marker would cover.
 #[component]
-pub fn Ruler(Props { sheet, divergence_x }: &Props) -> Html {
+pub(crate) fn Ruler(Props { sheet, divergence_x }: &Props) -> Html {
     let view = view_of(*sheet);
     let label = |at_ms: Ms| {
         let text = tick_text(at_ms, view.tick_ms());
@@ -43,7 +43,7 @@ pub fn Ruler(Props { sheet, divergence_x }: &Props) -> Html {
 
 /// Vertical grid lines through all rows, as one path.
 #[component]
-pub fn Lines(Props { sheet, .. }: &Props) -> Html {
+pub(crate) fn Lines(Props { sheet, .. }: &Props) -> Html {
     let line = |path: Path, at_ms| path.rect(Rect { x: sheet.x(at_ms), y: 0.0, w: 1.0, h: 1.0 });
     let (d, width) = (view_of(*sheet).ticks().fold(Path::default(), line).done(), num(sheet.end()));
     html! {

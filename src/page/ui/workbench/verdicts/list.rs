@@ -20,7 +20,7 @@ use crate::ui::icon::{icon, Icon};
 
 /// Properties of [`List`].
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Verdicts of all guarantees.
     pub verdicts: Rc<Vec<Verdict>>,
     /// The run.
@@ -33,7 +33,7 @@ pub struct Props {
 
 /// The list of guarantees.
 #[component]
-pub fn List(props: &Props) -> Html {
+pub(crate) fn List(props: &Props) -> Html {
     let Props { verdicts, core, locale, on } = props;
     let text = Shell(*locale);
     let core = core.read();

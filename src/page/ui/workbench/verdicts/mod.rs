@@ -28,7 +28,7 @@ const LIST: &str = "guarantees";
 
 /// Properties of [`Verdicts`].
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Callback for application messages.
@@ -37,7 +37,7 @@ pub struct Props {
 
 /// The button and its list.
 #[component]
-pub fn Verdicts(props: &Props) -> Html {
+pub(crate) fn Verdicts(props: &Props) -> Html {
     let Props { frame, on } = props;
     let text = Shell(frame.locale);
     let status = throttle::use_status(frame);
@@ -86,7 +86,7 @@ fn violation_buttons(broken: &[(String, Breach)], on: &Callback<Msg>) -> Html {
 
 /// Renders the compact status of one run in a comparison: only the order and single-owner
 /// invariants.
-pub fn checked(frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
+pub(crate) fn checked(frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
     html! { <Checked key="verdicts" frame={frame.clone()} on={on.clone()} /> }
 }
 

@@ -88,7 +88,7 @@ impl Unfinished {
 
 /// State of one scan over a queue.
 #[derive(Clone, Debug, Default)]
-pub struct Walk {
+pub(crate) struct Walk {
     closed: BTreeSet<MessageGroupId>,
     /// The first in-flight message that blocked its group.
     pub held: Option<Block>,
@@ -155,7 +155,7 @@ impl FlightTable {
     }
 
     /// Whether a scan delivers the message at an offset. Call with ascending offsets.
-    pub fn delivers(
+    pub(crate) fn delivers(
         &self,
         walk: &mut Walk,
         key: RecordKey,
@@ -179,7 +179,7 @@ impl FlightTable {
     }
 
     /// Registers a delivered message; returns its earlier deliveries.
-    pub fn take(&mut self, key: RecordKey, offset: i64, flight: Flight) -> u32 {
+    pub(crate) fn take(&mut self, key: RecordKey, offset: i64, flight: Flight) -> u32 {
         let flights = Rc::make_mut(self.0.entry(key).or_default());
         let count = flights.by_offset.get(&offset).map_or(0, |before| {
             let same = before.attempt.is_some() && before.attempt == flight.attempt;
@@ -190,7 +190,13 @@ impl FlightTable {
     }
 
     /// Applies an acknowledgement; `committed` is the current consumer offset.
-    pub fn ack(&mut self, key: RecordKey, offset: i64, pop_ms: Ms, committed: i64) -> AckNext {
+    pub(crate) fn ack(
+        &mut self,
+        key: RecordKey,
+        offset: i64,
+        pop_ms: Ms,
+        committed: i64,
+    ) -> AckNext {
         let Some(flights) = self.0.get_mut(&key) else { return AckNext::Illegal };
         let flights = Rc::make_mut(flights);
         match flights.by_offset.get_mut(&offset) {
@@ -203,7 +209,7 @@ impl FlightTable {
     }
 
     /// Returns the consumer offset after advancing from `committed` past all acknowledged messages.
-    pub fn advance(&mut self, key: RecordKey, committed: i64) -> i64 {
+    pub(crate) fn advance(&mut self, key: RecordKey, committed: i64) -> i64 {
         let mut next = committed;
         let Some(flights) = self.0.get_mut(&key) else { return next };
         while flights.by_offset.get(&next).is_some_and(|flight| flight.acked) {
@@ -218,7 +224,7 @@ impl FlightTable {
     }
 
     /// Marks a filtered message as acknowledged, so that no scan delivers it.
-    pub fn skip(&mut self, key: RecordKey, offset: i64, series: Option<MessageGroupId>) {
+    pub(crate) fn skip(&mut self, key: RecordKey, offset: i64, series: Option<MessageGroupId>) {
         let gone =
             Flight { series, pop_ms: 0, visible_ms: 0, attempt: None, count: 0, acked: true };
         Rc::make_mut(self.0.entry(key).or_default()).insert(offset, gone);
@@ -226,7 +232,13 @@ impl FlightTable {
 
     /// Sets the time at which a message becomes visible. Returns false if it was popped again or
     /// acknowledged since.
-    pub fn change(&mut self, key: RecordKey, offset: i64, pop_ms: Ms, visible_ms: Ms) -> bool {
+    pub(crate) fn change(
+        &mut self,
+        key: RecordKey,
+        offset: i64,
+        pop_ms: Ms,
+        visible_ms: Ms,
+    ) -> bool {
         let Some(flights) = self.0.get_mut(&key) else { return false };
         match Rc::make_mut(flights).by_offset.get_mut(&offset) {
             Some(flight) if flight.pop_ms == pop_ms && !flight.acked => {
@@ -238,21 +250,21 @@ impl FlightTable {
     }
 
     /// First instant at which a message in flight becomes visible.
-    pub fn next_visible_ms(&self, key: RecordKey, now_ms: Ms) -> Option<Ms> {
+    pub(crate) fn next_visible_ms(&self, key: RecordKey, now_ms: Ms) -> Option<Ms> {
         let flights = self.0.get(&key)?;
         let unacked = flights.unacked.iter().filter_map(|offset| flights.by_offset.get(offset));
         unacked.map(|flight| flight.visible_ms).filter(|ms| *ms > now_ms).min()
     }
 
     /// Shifts all visible times after a change of the broker's clock.
-    pub fn shift(&mut self, by_ms: Ms) {
+    pub(crate) fn shift(&mut self, by_ms: Ms) {
         let queues = self.0.values_mut().map(Rc::make_mut);
         let flights = queues.flat_map(|flights| flights.by_offset.values_mut());
         flights.for_each(|flight| flight.visible_ms += by_ms);
     }
 
     /// Removes a queue's entries.
-    pub fn clear(&mut self, key: RecordKey) -> bool {
+    pub(crate) fn clear(&mut self, key: RecordKey) -> bool {
         self.0.remove(&key).is_some()
     }
 }

@@ -91,7 +91,7 @@ impl IdleQueues {
     }
 
     /// Records that a POP found nothing at this offset.
-    pub fn note(&mut self, group: GroupId, queue: MessageQueue, offset: i64) {
+    pub(crate) fn note(&mut self, group: GroupId, queue: MessageQueue, offset: i64) {
         let of = self.0.entry((group, queue.topic)).or_default();
         let index = usize::from(queue.id);
         if of.offsets.len() <= index {
@@ -102,7 +102,7 @@ impl IdleQueues {
     }
 
     /// Invalidates a queue's entry, because its consumer offset changed.
-    pub fn forget(&mut self, group: GroupId, queue: MessageQueue) {
+    pub(crate) fn forget(&mut self, group: GroupId, queue: MessageQueue) {
         let Some(of) = self.0.get_mut(&(group, queue.topic)) else { return };
         if let Some(offset) = of.offsets.get_mut(usize::from(queue.id)) {
             *offset = UNKNOWN;
@@ -111,7 +111,7 @@ impl IdleQueues {
     }
 
     /// Clears the cache on a broker restart.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.0.clear();
     }
 }

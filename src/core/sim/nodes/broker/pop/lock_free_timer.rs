@@ -24,7 +24,7 @@ impl LockFreeWheel {
 
     /// Arms the timer of a queue in place of its former one and returns when it will fire: at the
     /// first tick strictly after `wanted_ms`.
-    pub fn arm(&mut self, key: RecordKey, wanted_ms: Ms, now_ms: Ms, tick_ms: Ms) -> Ms {
+    pub(crate) fn arm(&mut self, key: RecordKey, wanted_ms: Ms, now_ms: Ms, tick_ms: Ms) -> Ms {
         self.origin_ms.get_or_insert(now_ms);
         let fire_ms = self.grid(now_ms, tick_ms).next_at(wanted_ms.max(now_ms) + 1);
         self.armed.insert(key, fire_ms);
@@ -32,7 +32,7 @@ impl LockFreeWheel {
     }
 
     /// Disarms a queue's timer and returns true if it is due now; false for a superseded timer.
-    pub fn fire(&mut self, key: RecordKey, now_ms: Ms) -> bool {
+    pub(crate) fn fire(&mut self, key: RecordKey, now_ms: Ms) -> bool {
         let fires = self.armed.get(&key) == Some(&now_ms);
         if fires {
             self.armed.remove(&key);
@@ -46,7 +46,7 @@ impl LockFreeWheel {
     }
 
     /// Drops all timers on a broker stop.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.origin_ms = None;
         self.armed.clear();
     }

@@ -30,7 +30,7 @@ pub struct PollKey {
 
 impl PollKey {
     /// Returns the key of a request.
-    pub fn of(request: &PopRequest) -> Self {
+    pub(crate) fn of(request: &PopRequest) -> Self {
         let queue = request.queue.map_or(-1, i32::from);
         Self { topic: request.topic, group: request.group, queue }
     }
@@ -48,7 +48,7 @@ pub struct PollTable {
 
 impl PollTable {
     /// Whether no receive is parked.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.waiting.is_empty()
     }
 
@@ -58,7 +58,7 @@ impl PollTable {
     }
 
     /// Number of receives under a key.
-    pub fn count(&self, key: PollKey) -> usize {
+    pub(crate) fn count(&self, key: PollKey) -> usize {
         self.counts.get(&key).copied().unwrap_or(0)
     }
 
@@ -68,7 +68,7 @@ impl PollTable {
     }
 
     /// Parks a request.
-    pub fn add(&mut self, request: Rc<PopRequest>) {
+    pub(crate) fn add(&mut self, request: Rc<PopRequest>) {
         self.arrivals += 1;
         *self.counts.entry(PollKey::of(&request)).or_default() += 1;
         let expiry_ms = request.born_ms + request.poll_ms;
@@ -89,7 +89,7 @@ impl PollTable {
     }
 
     /// Removes and returns the next request to wake under a key.
-    pub fn take_first(&mut self, key: PollKey) -> Option<Rc<PopRequest>> {
+    pub(crate) fn take_first(&mut self, key: PollKey) -> Option<Rc<PopRequest>> {
         let range = (key, Ms::MIN, 0)..=(key, Ms::MAX, u32::MAX);
         let place = self.waiting.range(range).next().map(|(place, _)| *place)?;
         self.remove(place)
@@ -123,7 +123,7 @@ impl PollTable {
     }
 
     /// Removes and returns all requests.
-    pub fn take_all(&mut self) -> Vec<Rc<PopRequest>> {
+    pub(crate) fn take_all(&mut self) -> Vec<Rc<PopRequest>> {
         self.scans.clear();
         self.counts.clear();
         std::mem::take(&mut self.waiting).into_values().collect()

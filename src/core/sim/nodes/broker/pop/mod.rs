@@ -4,7 +4,7 @@
 mod ack;
 pub mod group_blocking;
 mod idle_queues;
-pub mod lock_free_timer;
+pub(crate) mod lock_free_timer;
 pub mod long_polling;
 pub mod order_info;
 mod processor;
@@ -57,7 +57,7 @@ pub struct PopState {
 impl PopState {
     /// Shifts visible times, including persisted ones, and receive expiries after a change of the
     /// broker's clock. The lock-release timer measures durations and is unaffected.
-    pub fn shift(&mut self, by_ms: Ms) {
+    pub(crate) fn shift(&mut self, by_ms: Ms) {
         self.checkpoints.shift(by_ms);
         self.polls.shift(by_ms);
         self.order.shift(by_ms);

@@ -13,7 +13,7 @@ pub type RecordKey = (GroupId, MessageQueue);
 
 /// A record without a POP for longer than this, in ms, is removed. Source:
 /// `ConsumerOrderInfoManager.CLEAN_SPAN_FROM_LAST`.
-pub const CLEAN_SPAN_FROM_LAST_MS: Ms = 24 * 3_600_000;
+pub(crate) const CLEAN_SPAN_FROM_LAST_MS: Ms = 24 * 3_600_000;
 
 /// Version-dependent behaviour of the order info.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -202,13 +202,13 @@ impl OrderInfoTable {
     }
 
     /// True when there is none.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Shifts all visible times after a change of the broker's clock. Pop times are unchanged,
     /// because handles refer to them.
-    pub fn shift(&mut self, by_ms: Ms) {
+    pub(crate) fn shift(&mut self, by_ms: Ms) {
         for info in self.0.values_mut().map(Rc::make_mut) {
             let visible = |offset: &i64| (*offset, info.visible_ms(*offset) + by_ms);
             info.next_visible_ms = info.offsets.iter().map(visible).collect();
@@ -324,7 +324,7 @@ impl OrderInfoTable {
 
     /// Returns the time at which the queue may be unblocked (`getLockFreeTimestamp`): the visible
     /// time of the first invisible, unacknowledged offset, or now if there is none.
-    pub fn lock_free_ms(&self, key: RecordKey, now_ms: Ms) -> Option<Ms> {
+    pub(crate) fn lock_free_ms(&self, key: RecordKey, now_ms: Ms) -> Option<Ms> {
         let info = self.get(key)?;
         if info.unacked().next().is_some() && info.invisible_ms.is_none_or(|ms| ms <= 0) {
             return None;
@@ -333,12 +333,12 @@ impl OrderInfoTable {
     }
 
     /// Removes a record (`clearBlock`).
-    pub fn clear(&mut self, key: RecordKey) -> bool {
+    pub(crate) fn clear(&mut self, key: RecordKey) -> bool {
         self.0.remove(&key).is_some()
     }
 
     /// Removes records of queues that `exists` rejects or that had no POP for a day (`autoClean`).
-    pub fn auto_clean(&mut self, now_ms: Ms, exists: impl Fn(RecordKey) -> bool) {
+    pub(crate) fn auto_clean(&mut self, now_ms: Ms, exists: impl Fn(RecordKey) -> bool) {
         self.0.retain(|key, info| {
             exists(*key) && now_ms - info.last_consume_ms <= CLEAN_SPAN_FROM_LAST_MS
         });

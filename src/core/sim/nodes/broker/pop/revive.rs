@@ -16,7 +16,7 @@ use crate::runtime::shared::Shared;
 
 /// Retry intervals, in seconds, for a checkpoint whose copy could not be stored. Source:
 /// `PopReviveService.ckRewriteIntervalsInSeconds`.
-pub const REWRITE_INTERVALS_S: [Ms; 17] =
+pub(crate) const REWRITE_INTERVALS_S: [Ms; 17] =
     [10, 20, 30, 60, 120, 180, 240, 300, 360, 420, 480, 540, 600, 1_200, 1_800, 3_600, 7_200];
 
 /// Key of a checkpoint: group, queue, first offset, pop time.
@@ -95,7 +95,7 @@ impl Checkpoints {
     }
 
     /// Records an acknowledgement. Returns false if no checkpoint covers the delivery.
-    pub fn ack(&mut self, group: GroupId, handle: &Handle) -> bool {
+    pub(crate) fn ack(&mut self, group: GroupId, handle: &Handle) -> bool {
         let Handle { queue, start_offset, pop_ms, offset, .. } = *handle;
         let key = CheckpointKey { group, queue, start_offset, pop_ms };
         let mut named = self.table.range_mut((key, Ms::MIN)..=(key, Ms::MAX));

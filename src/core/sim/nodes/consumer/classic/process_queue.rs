@@ -146,7 +146,7 @@ impl ProcessQueue {
     }
 
     /// As [`ProcessQueue::take`], but only messages that `free` lets through.
-    pub fn take_where(&mut self, max: usize, free: impl Fn(&Cached) -> bool) -> Vec<Cached> {
+    pub(crate) fn take_where(&mut self, max: usize, free: impl Fn(&Cached) -> bool) -> Vec<Cached> {
         let taken: Vec<Cached> =
             self.waiting.iter().filter(|m| free(m)).take(max).copied().collect();
         for message in &taken {
@@ -164,13 +164,13 @@ impl ProcessQueue {
 
     /// Commits all taken messages and returns the lowest unfinished offset; None when none was
     /// taken (`documents` model).
-    pub fn commit_lowest(&mut self) -> Option<i64> {
+    pub(crate) fn commit_lowest(&mut self) -> Option<i64> {
         self.commit()?;
         Some(self.waiting.front().map_or(self.highest + 1, |m| m.offset))
     }
 
     /// Marks the consume task as active.
-    pub fn dispatch(&mut self) {
+    pub(crate) fn dispatch(&mut self) {
         self.consuming = true;
     }
 
@@ -225,7 +225,7 @@ impl ProcessQueue {
     }
 
     /// Highest minus lowest waiting offset (`getMaxSpan`).
-    pub fn span(&self) -> i64 {
+    pub(crate) fn span(&self) -> i64 {
         match (self.waiting.front(), self.waiting.back()) {
             (Some(first), Some(last)) => last.offset - first.offset,
             _ => 0,
@@ -259,7 +259,7 @@ impl ProcessQueue {
     }
 
     /// Shifts all timestamps after a change of the client's clock.
-    pub fn shift(&mut self, by_ms: Ms) {
+    pub(crate) fn shift(&mut self, by_ms: Ms) {
         self.last_lock_ms += by_ms;
         self.last_pull_ms += by_ms;
         if let Task::Running { begin_ms } = &mut self.task {
@@ -268,7 +268,7 @@ impl ProcessQueue {
     }
 
     /// Removes all messages (`clear`).
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.waiting.clear();
         self.taken.clear();
         self.unrecorded.clear();
@@ -288,7 +288,7 @@ impl ProcessQueue {
     }
 
     /// True when the queue was not pulled for longer than the limit (strictly).
-    pub fn is_pull_expired(&self, now_ms: Ms, max_idle_ms: Ms) -> bool {
+    pub(crate) fn is_pull_expired(&self, now_ms: Ms, max_idle_ms: Ms) -> bool {
         now_ms - self.last_pull_ms > max_idle_ms
     }
 }

@@ -20,7 +20,7 @@ const HOT_GROUP_MIN_PERCENT: u32 = 25;
 
 /// A rendered chart.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Chart {
+pub(crate) struct Chart {
     /// Identifier, used as the element's key and CSS class.
     pub key: &'static str,
     /// Heading.
@@ -38,7 +38,7 @@ pub struct Chart {
 }
 
 /// Renders all charts that have data.
-pub fn charts(frame: &Frame, view: &ChartsView, width: u32, end_ms: Ms) -> Vec<Chart> {
+pub(crate) fn charts(frame: &Frame, view: &ChartsView, width: u32, end_ms: Ms) -> Vec<Chart> {
     if view.lag.is_empty() || view.buckets.is_empty() {
         return Vec::new();
     }

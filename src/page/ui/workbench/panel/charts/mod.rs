@@ -25,10 +25,10 @@ mod range;
 mod rows;
 
 use draw::Chart;
-pub use range::Range;
+pub(crate) use range::Range;
 
 /// Margins shared by all time-series charts, so that the cursor lines up across them.
-pub const OVER_TIME: Margins = Margins { left: 48, top: 12, right: 60, bottom: 26 };
+pub(crate) const OVER_TIME: Margins = Margins { left: 48, top: 12, right: 60, bottom: 26 };
 
 /// Space between cards and inside them, in pixels.
 const GAP_PX: u32 = 14;
@@ -36,7 +36,7 @@ const PADDING_PX: u32 = 16;
 
 /// Properties of [`ChartsTab`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Time range to show.
@@ -54,7 +54,7 @@ struct Cached {
 
 /// The Charts tab.
 #[component]
-pub fn ChartsTab(props: &Props) -> Html {
+pub(crate) fn ChartsTab(props: &Props) -> Html {
     let frame = use_throttled_frame(&props.frame);
     let node = use_node_ref();
     let width = use_width(&node);
@@ -281,7 +281,7 @@ fn drawing(charts: &[Chart]) -> String {
 }
 
 /// Returns a table cell that seeks to `at_ms` when clicked.
-pub fn instant(at_ms: Ms, on: &Callback<Msg>) -> TableCell {
+pub(crate) fn instant(at_ms: Ms, on: &Callback<Msg>) -> TableCell {
     let on = on.clone();
     TableCell::Press(clock(at_ms), Callback::from(move |_| on.emit(Msg::SeekTime(at_ms))))
 }

@@ -6,7 +6,7 @@ use crate::i18n::views::ChartsText;
 
 /// A time range that ends at the current time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Range {
+pub(crate) enum Range {
     /// The whole run.
     #[default]
     Whole,
@@ -16,7 +16,7 @@ pub enum Range {
 
 impl Range {
     /// All choices, in display order.
-    pub const ALL: [Self; 5] = [
+    pub(crate) const ALL: [Self; 5] = [
         Self::Whole,
         Self::Last(600_000),
         Self::Last(60_000),
@@ -25,7 +25,7 @@ impl Range {
     ];
 
     /// Returns the localised label.
-    pub fn text(self, texts: ChartsText) -> String {
+    pub(crate) fn text(self, texts: ChartsText) -> String {
         match self {
             Self::Whole => texts.whole_run().to_owned(),
             Self::Last(ms) if ms % 60_000 == 0 => texts.last_minutes(ms / 60_000),
@@ -36,7 +36,7 @@ impl Range {
     /// Returns the start and end of the time axis at `now_ms`, for a run recorded up to `end_ms`.
     /// The window advances in tenths of its length, so that the chart data is not rebuilt on every
     /// frame.
-    pub fn span(self, now_ms: Ms, end_ms: Ms) -> (Ms, Ms) {
+    pub(crate) fn span(self, now_ms: Ms, end_ms: Ms) -> (Ms, Ms) {
         match self {
             Self::Last(ms) if now_ms > ms => {
                 let step = ms / 10;

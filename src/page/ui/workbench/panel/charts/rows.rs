@@ -19,7 +19,7 @@ const MAX_COLUMNS: usize = 8;
 type Table = (Vec<String>, Vec<Vec<TableCell>>);
 
 /// The selected queue.
-pub fn selected_queue(frame: &Frame) -> Option<MessageQueue> {
+pub(crate) fn selected_queue(frame: &Frame) -> Option<MessageQueue> {
     match frame.selection {
         Some(Subject::Queue(queue)) => Some(queue),
         _ => None,
@@ -27,12 +27,12 @@ pub fn selected_queue(frame: &Frame) -> Option<MessageQueue> {
 }
 
 /// Returns the time for which a queue was stalled.
-pub fn without_progress(spent: Spent) -> Ms {
+pub(crate) fn without_progress(spent: Spent) -> Ms {
     spent.suspended_ms + spent.unowned_ms
 }
 
 /// Returns the header and rows of a chart's table.
-pub fn rows(key: &str, frame: &Frame, view: &ChartsView, on: &Callback<Msg>) -> Table {
+pub(crate) fn rows(key: &str, frame: &Frame, view: &ChartsView, on: &Callback<Msg>) -> Table {
     let texts = ChartsText(frame.locale);
     let owned = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>();
     match key {

@@ -22,7 +22,7 @@ const SPACE: f64 = 10.0;
 const CAPTION: f64 = 74.0;
 
 /// A drawing with its size.
-pub struct Drawn {
+pub(crate) struct Drawn {
     /// Width and height in pixels.
     pub size: (f64, f64),
     /// SVG content.
@@ -30,7 +30,7 @@ pub struct Drawn {
 }
 
 /// Returns the number of messages that fit in a strip, or 0 before the width is known.
-pub fn messages(width: u32) -> usize {
+pub(crate) fn messages(width: u32) -> usize {
     if width == 0 {
         return 0;
     }
@@ -101,7 +101,7 @@ impl Layout {
 }
 
 /// Draws a message group's strips for a card of the given width.
-pub fn strips(frame: &Frame, group: &GroupStrips, width: u32) -> Drawn {
+pub(crate) fn strips(frame: &Frame, group: &GroupStrips, width: u32) -> Drawn {
     let layout = Layout::of(group, width);
     let texts = OrderText(frame.locale);
     let mut draw = Draw::new();

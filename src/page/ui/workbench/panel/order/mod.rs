@@ -29,7 +29,7 @@ const MAX_GROUPS: usize = 12;
 
 /// Properties of [`OrderTab`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Callback for application messages.
@@ -53,7 +53,7 @@ struct CardContext<'a> {
 
 /// The order strips view.
 #[component]
-pub fn OrderTab(props: &Props) -> Html {
+pub(crate) fn OrderTab(props: &Props) -> Html {
     let frame = use_throttled_frame(&props.frame);
     let node = use_node_ref();
     let width = use_width(&node);

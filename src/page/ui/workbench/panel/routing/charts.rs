@@ -54,7 +54,7 @@ fn words(load: &Load) -> String {
 }
 
 /// Renders the load-per-queue card.
-pub fn load_card(view: &View<'_>) -> Html {
+pub(crate) fn load_card(view: &View<'_>) -> Html {
     let (results, texts) = (view.results, view.texts);
     let share = view.change(|bench, event: Event| bench.share = value_of(&event).parse().ok());
     let pair = |title: String, loads: &[Option<Load>; 2], key: &'static str| {
@@ -135,7 +135,7 @@ fn moving(view: &View<'_>) -> Html {
 }
 
 /// Renders the card showing that `Math.abs(Integer.MIN_VALUE)` is negative.
-pub fn trap_card(view: &View<'_>) -> Html {
+pub(crate) fn trap_card(view: &View<'_>) -> Html {
     let texts = view.texts;
     let is_min = |group: &&String| lockstep_sim::rules::routing::java_hash(group) == i32::MIN;
     let text = view.results.list.iter().find(is_min).map_or(MIN_VALUE_TEXT, String::as_str);

@@ -15,7 +15,7 @@ use crate::ui::icon::{sized, Icon};
 const MAX_SERIES: usize = 26;
 
 /// Renders the row of controls.
-pub fn head(view: &View<'_>, on: &Callback<Msg>) -> Html {
+pub(crate) fn head(view: &View<'_>, on: &Callback<Msg>) -> Html {
     let (results, texts) = (view.results, view.texts);
     let choose = view.change(|bench, event: Event| {
         let place: usize = value_of(&event).parse().unwrap_or(0);
@@ -97,7 +97,7 @@ fn Count(props: &CountProps) -> Html {
 }
 
 /// Renders the editable list of message groups.
-pub fn groups(view: &View<'_>) -> Html {
+pub(crate) fn groups(view: &View<'_>) -> Html {
     let (results, texts) = (view.results, view.texts);
     let change = view.change(|bench, text: String| {
         bench.text = Some(text);

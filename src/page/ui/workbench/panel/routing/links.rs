@@ -66,7 +66,7 @@ fn lanes<'a>(rows: &'a [Row], n: u32, of: fn(&Row) -> Landing) -> Vec<Lane<'a>> 
 }
 
 /// Renders the resize diagram card.
-pub fn card(view: &View<'_>) -> Html {
+pub(crate) fn card(view: &View<'_>) -> Html {
     let (results, texts) = (view.results, view.texts);
     let width = f64::from(view.inner());
     let sides = [

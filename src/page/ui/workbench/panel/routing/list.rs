@@ -24,7 +24,7 @@ fn value(value: Option<Number>) -> String {
 }
 
 /// Renders a group's token, which has no label once the letters run out.
-pub fn token((letter, hue): &(String, u8)) -> Html {
+pub(crate) fn token((letter, hue): &(String, u8)) -> Html {
     let look = Look {
         label: AttrValue::from(letter.clone()),
         hue: Hue(*hue),
@@ -49,7 +49,7 @@ fn bits(bits: &Bits) -> Html {
 }
 
 /// Renders the table of listed groups.
-pub fn card_body(view: &View<'_>) -> Html {
+pub(crate) fn card_body(view: &View<'_>) -> Html {
     let (results, texts) = (view.results, view.texts);
     let with_bits = results.rows.iter().any(|row| row.bits.is_some());
     let row = |(row, look): (&Row, &(String, u8))| {
@@ -85,7 +85,7 @@ pub fn card_body(view: &View<'_>) -> Html {
 }
 
 /// Renders the card of listed groups.
-pub fn list_card(view: &View<'_>) -> Html {
+pub(crate) fn list_card(view: &View<'_>) -> Html {
     let (results, texts) = (view.results, view.texts);
     let more = results.list.len() - results.rows.len();
     let note = match results.rows.first().and_then(|row| row.bits.as_ref()) {
@@ -107,7 +107,7 @@ pub fn list_card(view: &View<'_>) -> Html {
 }
 
 /// Renders the result of every routing function for the selected group.
-pub fn every(view: &View<'_>) -> Html {
+pub(crate) fn every(view: &View<'_>) -> Html {
     let (results, texts) = (view.results, view.texts);
     let Some(group) = results.list.get(results.chosen as usize) else {
         return card("every", texts.every(), texts.none(), Html::default(), Html::default());

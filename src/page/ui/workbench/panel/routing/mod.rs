@@ -28,7 +28,7 @@ const MAX_LISTED: usize = 24;
 
 /// User inputs of the routing microscope. Unset values default to those of the run.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Bench {
+pub(crate) struct Bench {
     text: Option<String>,
     from: Option<u32>,
     to: Option<u32>,
@@ -41,7 +41,7 @@ pub struct Bench {
 
 /// Properties of [`RoutingTab`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// Frame to render.
     pub frame: Rc<Frame>,
     /// Callback for application messages.
@@ -194,7 +194,7 @@ fn landing(landing: Landing, texts: RoutingText) -> String {
 
 /// The routing microscope.
 #[component]
-pub fn RoutingTab(props: &Props) -> Html {
+pub(crate) fn RoutingTab(props: &Props) -> Html {
     let Props { frame, on, bench } = props;
     let node = use_node_ref();
     let width = use_width(&node);

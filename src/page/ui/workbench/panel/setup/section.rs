@@ -31,7 +31,7 @@ pub(super) struct Cards<'a> {
 
 impl Cards<'_> {
     /// Renders all cards, from the topics to the run.
-    pub fn all(&self) -> Html {
+    pub(crate) fn all(&self) -> Html {
         let rank = |section: &&SetupSection| match section.item {
             SetupItem::Topic(_) => Some(0),
             SetupItem::Group(_) => Some(1),
