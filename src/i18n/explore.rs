@@ -112,7 +112,7 @@ impl ExploreText {
                 self.out_of_order(&time, group, &earlier.to_string(), &later.to_string())
             }
             Violation::TwoOwners { group, topic, queue, first, second, .. } => {
-                let first = crate::tools::earlier_name(self.0, first, second);
+                let first = crate::earlier_name(self.0, first, second);
                 self.two_owners(&time, group, &format!("{topic} q{queue}"), &first, second)
             }
             Violation::Lost { group, message, .. } => self.lost(&time, group, &message.to_string()),

@@ -5,11 +5,9 @@ pub mod actions;
 pub mod cli;
 pub mod code;
 pub mod compare;
-pub mod course;
 mod deployment;
 pub mod diagnostics;
 mod durations;
-pub mod embed;
 pub mod expectations;
 pub mod explain;
 pub mod explore;
@@ -19,44 +17,27 @@ mod guesses;
 pub mod import;
 pub mod input;
 pub mod issues;
-pub mod keys;
-pub mod lifecycle;
 pub mod limits;
 pub mod live;
 pub mod log;
 pub mod log_broker;
 pub mod log_pop;
-pub mod lookup;
-pub mod offline;
 pub mod order;
-pub mod overview;
 pub mod panel;
 pub mod picker;
 mod plural;
-pub mod presenter;
-pub mod processed;
-pub mod progress;
-pub mod recorded;
 pub mod reference;
 mod replication;
 pub mod review;
 pub mod sentence;
 pub mod sequence;
 pub mod setup;
-pub mod shell;
 mod slots;
 mod spacing;
-pub mod stage;
-pub mod storage;
 pub mod summary;
 pub mod sweep;
 pub mod symptoms;
-pub mod teaching_files;
-pub mod timeline;
-pub mod tools;
 pub mod tracks;
-pub mod views;
-pub mod welcome;
 
 pub use plural::resolve_plurals;
 pub use spacing::{close_gaps, has_spaced_placeholder};
@@ -161,6 +142,14 @@ macro_rules! catalogue {
 
         $crate::catalogue! { impl $catalogue; $($texts)* }
     };
+}
+
+/// Returns `earlier`, described as a previous instance if `later` has the same name.
+pub(crate) fn earlier_name(locale: Locale, earlier: &str, later: &str) -> String {
+    match earlier == later {
+        true => format!("{} {earlier}", locale.pick("the previous instance of", "重启前的")),
+        false => earlier.to_owned(),
+    }
 }
 
 /// Formats an integer with thin spaces between thousands and a Unicode minus sign.

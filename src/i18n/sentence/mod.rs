@@ -48,7 +48,7 @@ impl Speaker<'_> {
 
     /// Names the consumer that held a queue before `later`. A restart keeps a consumer's name.
     pub(crate) fn earlier_client(&self, earlier: ClientId, later: ClientId) -> String {
-        crate::tools::earlier_name(self.locale, self.client(earlier), self.client(later))
+        crate::earlier_name(self.locale, self.client(earlier), self.client(later))
     }
 
     /// Returns the name of a producer.

@@ -4,8 +4,8 @@
 use super::geometry::Rect;
 use super::layout::width;
 use super::text::DiagramText;
+use crate::diagram::label_text::StageText;
 use crate::i18n::focus_view::SceneText;
-use crate::i18n::stage::StageText;
 use crate::i18n::Locale;
 use crate::state::message::{Commits, MessageState};
 

@@ -6,6 +6,9 @@
 
 pub(crate) mod geometry;
 pub(crate) mod keyboard;
+pub(crate) mod label_text;
+pub(crate) mod lifecycle_text;
+pub(crate) mod processed_text;
 pub(crate) mod svg;
 
 pub(crate) mod contrast;

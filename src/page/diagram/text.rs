@@ -1,12 +1,12 @@
-//! Texts of the diagram that are not part of the public catalogues.
+//! Texts of the diagram.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::nodes::proxy::validate;
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_view::lifecycle::State;
 
-use crate::i18n::lifecycle::LifecycleText;
-use crate::i18n::stage::StageText;
+use crate::diagram::label_text::StageText;
+use crate::diagram::lifecycle_text::LifecycleText;
 use crate::i18n::{catalogue, span, Locale};
 
 /// Returns RocketMQ's name for a topic type.

@@ -2,8 +2,8 @@
 
 use std::panic::PanicHookInfo;
 
-use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
+use crate::ui::shell_text::Shell;
 
 /// Installs the panic hook, which also logs to the console.
 pub(crate) fn watch() {

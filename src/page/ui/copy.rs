@@ -3,9 +3,9 @@
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::i18n::embed::EmbedText;
 use crate::i18n::Locale;
 use crate::platform::clipboard::copy_then;
+use crate::ui::embed::text::EmbedText;
 use crate::ui::focus;
 
 #[derive(Clone, Debug, PartialEq, Properties)]

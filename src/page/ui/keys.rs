@@ -10,8 +10,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::i18n::keys::KeysText;
-use crate::i18n::presenter::PresenterText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenes::{Welcome, SCENES};
@@ -24,8 +22,10 @@ use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::focus;
 use crate::ui::glossary::{self, Reader};
 use crate::ui::icon::{icon, Icon};
+use crate::ui::keys_text::KeysText;
 use crate::ui::lazy::cancel_pending_dialog;
 use crate::ui::lesson::answering::answer_by_key;
+use crate::ui::presenter::controls_text::PresenterText;
 use crate::ui::presenter::slide_key;
 
 /// Properties of [`Keys`] and [`Legend`].

@@ -9,9 +9,9 @@ use lockstep_sim::session::Session;
 use lockstep_view::log::is_routine;
 
 use crate::i18n::sentence::Speaker;
-use crate::i18n::shell::Shell;
 use crate::state::deferred::Deferred;
 use crate::state::frame::Frame;
+use crate::ui::shell_text::Shell;
 
 /// Describes the latest notable fact in one sentence.
 pub(crate) fn last_sentence(frame: &Frame) -> Option<String> {

@@ -35,6 +35,7 @@ pub(crate) mod icon;
 mod job;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod keys;
+pub(crate) mod keys_text;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod labels;
 #[cfg(target_arch = "wasm32")]
@@ -47,6 +48,7 @@ pub(crate) mod lesson;
 mod lesson_form;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod notice;
+pub(crate) mod offline_text;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod page_header;
 pub(crate) mod picker;
@@ -57,6 +59,7 @@ pub(crate) mod plot;
 pub(crate) mod presenter;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod progress;
+pub(crate) mod progress_text;
 #[cfg(target_arch = "wasm32")]
 mod prose;
 #[cfg(target_arch = "wasm32")]
@@ -71,6 +74,7 @@ pub(crate) mod select;
 pub(crate) mod setup;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod share;
+pub(crate) mod shell_text;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod storage;
 pub(crate) mod text_width;
@@ -78,6 +82,7 @@ pub(crate) mod text_width;
 mod time_slider;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod token;
+pub(crate) mod tools_text;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod track;
 #[cfg(target_arch = "wasm32")]

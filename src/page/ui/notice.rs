@@ -6,12 +6,12 @@ use yew::prelude::*;
 use crate::i18n::compare::CompareText;
 use crate::i18n::limits::LimitsText;
 use crate::i18n::number;
-use crate::i18n::offline::OfflineText;
-use crate::i18n::shell::Shell;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::{Msg, Notice};
 use crate::ui::icon::{icon, Icon};
+use crate::ui::offline_text::OfflineText;
+use crate::ui::shell_text::Shell;
 
 /// Renders the notice, if any. The live region stays mounted so that screen readers announce
 /// changes.

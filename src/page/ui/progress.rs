@@ -5,8 +5,8 @@ use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-use crate::i18n::progress::ProgressText;
 use crate::i18n::Locale;
+use crate::ui::progress_text::ProgressText;
 
 /// A kind of long work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

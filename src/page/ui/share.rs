@@ -8,14 +8,14 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, Node};
 use yew::prelude::*;
 
-use crate::i18n::embed::EmbedText;
-use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 use crate::state::setup::{use_setup, Request};
 use crate::ui::copy::{CopyButton, ManualCopy};
+use crate::ui::embed::text::EmbedText;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::presenter::{is_local, WorkshopText};
+use crate::ui::shell_text::Shell;
 
 /// The result of one click on Share.
 #[derive(Debug, PartialEq, Eq)]

@@ -2,7 +2,6 @@
 
 use crate::app::Root;
 use crate::i18n::live::ChallengeText;
-use crate::i18n::welcome::WelcomeText;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::scenario::lang;
 use crate::state::playground::{Challenge, Task};
@@ -10,6 +9,7 @@ use crate::state::setup::{Exit, Place};
 use crate::state::teaching::challenge_number;
 use crate::ui::page_header::HeaderText;
 use crate::ui::presenter::WorkshopText;
+use crate::ui::welcome::text::WelcomeText;
 
 impl Root {
     pub(in crate::app) fn playground_place(&self) -> Option<Place> {

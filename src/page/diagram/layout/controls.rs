@@ -11,9 +11,9 @@ use super::dice;
 use super::picture::{Align, Anchor, Picture, Style};
 use super::{Context, Metrics};
 use crate::diagram::geometry::Rect;
+use crate::diagram::processed_text::ProcessedText;
 use crate::diagram::scene::{Consumer, Host, Tab, Words};
 use crate::i18n::live::LiveText;
-use crate::i18n::processed::ProcessedText;
 
 /// The part of a phone's width that the queues' stepper takes; the consumers have a longer name.
 const QUEUE_STEPPER_FRACTION: f64 = 0.47;

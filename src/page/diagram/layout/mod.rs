@@ -40,8 +40,8 @@ pub(crate) use transition::Transition;
 
 use super::scene::{Cue, Scene, Status};
 use super::text::DiagramText;
+use crate::diagram::label_text::StageText;
 use crate::i18n::focus_view::SceneText;
-use crate::i18n::stage::StageText;
 use crate::i18n::Locale;
 use crate::state::deferred::Deferred;
 

@@ -3,9 +3,9 @@
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::StopKind;
 
+use crate::diagram::label_text::StageText;
 use crate::diagram::text::{duration, DiagramText};
 use crate::i18n::focus_view::SceneText;
-use crate::i18n::stage::StageText;
 use crate::i18n::{catalogue, span};
 use crate::state::motion::{Decision, Kind, Request};
 

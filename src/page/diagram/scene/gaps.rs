@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::MsgId;
 
 use super::{Chip, Source, Status, Strip, Tone};
 use crate::diagram::missing::place_missing;
-use crate::i18n::processed::ProcessedText;
+use crate::diagram::processed_text::ProcessedText;
 use crate::state::message::MessageState;
 
 /// A message that has no entry in its row, and that no consumer is going to receive.

@@ -64,8 +64,8 @@ use views::{by_group, group_of};
 
 use super::outline::Outline;
 use super::text::DiagramText;
+use crate::diagram::label_text::StageText;
 use crate::i18n::focus_view::SceneText;
-use crate::i18n::stage::StageText;
 use crate::i18n::{left, left_seconds, Locale};
 use crate::state::activity::{Past, Unstored};
 use crate::state::lesson::scenario::{lang, Scenario};

@@ -4,9 +4,9 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 use super::{Chip, Route, Row, Scene, ShelfKind, Status, Tone};
+use crate::diagram::label_text::StageText;
+use crate::diagram::processed_text::ProcessedText;
 use crate::i18n::focus_view::SceneText;
-use crate::i18n::processed::ProcessedText;
-use crate::i18n::stage::StageText;
 use crate::state::message::MessageState;
 
 /// A producer, route, proxy, broker or consumer.

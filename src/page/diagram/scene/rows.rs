@@ -14,7 +14,7 @@ use super::{
     TROUBLED, UNUSED,
 };
 use crate::diagram::outline::Stream;
-use crate::i18n::processed::ProcessedText;
+use crate::diagram::processed_text::ProcessedText;
 use crate::state::activity::Unstored;
 use crate::state::luck::{LuckText, RowMark};
 use crate::state::message::MessageState;

@@ -15,8 +15,8 @@ use super::geometry::faults;
 use super::playground::covering_controls;
 use super::{Fixture, PLAYGROUND_VIEWPORTS, WORKBENCH_VIEWPORTS};
 use crate::diagram::geometry::Rect;
+use crate::diagram::label_text::StageText;
 use crate::i18n::focus_view::SceneText;
-use crate::i18n::stage::StageText;
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 

@@ -7,7 +7,7 @@ use lockstep_sim::session::Session;
 use super::{Job, Report};
 use crate::i18n::clock;
 use crate::i18n::summary::Reporter;
-use crate::i18n::tools::ToolsText;
+use crate::ui::tools_text::ToolsText;
 
 /// Progress steps of one run. A diagnosis or a second run counts as many again.
 const STEPS: u32 = 20;

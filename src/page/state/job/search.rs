@@ -9,7 +9,7 @@ use crate::i18n::diagnostics::ProblemText;
 use crate::i18n::explore::ExploreText;
 use crate::i18n::number;
 use crate::i18n::order::OrderWords;
-use crate::i18n::tools::ToolsText;
+use crate::ui::tools_text::ToolsText;
 
 /// Reports the list of distinct causes whenever it changes, and returns the closing sentences.
 pub(super) fn run(job: &Job, settings: &SearchSettings, report: &mut dyn FnMut(Report)) -> String {

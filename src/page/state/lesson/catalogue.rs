@@ -5,9 +5,9 @@ use std::sync::OnceLock;
 
 use lockstep_sim::base::ids::Ms;
 
-use crate::i18n::course::CourseText;
 use crate::i18n::picker::Chapter;
 use crate::i18n::Locale;
+use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::released;
 use crate::state::lesson::scenario::Scenario;
 

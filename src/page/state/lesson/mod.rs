@@ -4,6 +4,7 @@ pub(crate) mod action;
 pub(crate) mod answers;
 pub(crate) mod catalogue;
 pub(crate) mod choices;
+pub(crate) mod course_text;
 pub(crate) mod divergence;
 pub(crate) mod draft_keys;
 pub(crate) mod focus;
@@ -13,6 +14,7 @@ pub(crate) mod question;
 #[cfg(test)]
 mod question_tests;
 pub(crate) mod recorded;
+pub(crate) mod recorded_text;
 mod released;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod results;

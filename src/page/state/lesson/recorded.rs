@@ -1,7 +1,7 @@
 //! The lessons whose runs match recordings of real RocketMQ clusters.
 
-use crate::i18n::recorded::RecordedText;
 use crate::i18n::Locale;
+use crate::state::lesson::recorded_text::RecordedText;
 
 /// One line for each lesson and release: the lesson's id, the release, the number of matching runs
 /// and the number of recorded runs. `tests/real_broker/lesson_index.rs` writes and checks it.

@@ -3,8 +3,8 @@
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
 use super::catalogue::{listed, LessonPosition};
-use crate::i18n::course::CourseText;
 use crate::i18n::Locale;
+use crate::state::lesson::course_text::CourseText;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Symptom {

@@ -1,4 +1,4 @@
-//! Texts of the playground's controls that are not part of the public catalogues.
+//! Texts of the playground's controls.
 
 use lockstep_scenario::SetupKey;
 use lockstep_sim::protocol::command::Label;

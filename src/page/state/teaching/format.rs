@@ -5,9 +5,9 @@ use lockstep_scenario::spelling::{is_fence, is_invisible, is_line_break, normali
 use lockstep_scenario::{nearest, Diagnostic};
 
 use crate::i18n::diagnostics::sentence;
-use crate::i18n::teaching_files::FileText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{self, LessonPosition, INDEX};
+use crate::state::teaching::text::FileText;
 
 /// The version of progress files, and the first version of track files.
 pub(crate) const VERSION: u32 = 1;

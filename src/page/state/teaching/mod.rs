@@ -20,5 +20,6 @@ pub(crate) mod results;
 pub(crate) mod slides;
 pub(crate) mod stopwatch;
 pub(crate) mod store;
+pub(crate) mod text;
 pub(crate) mod track;
 pub(crate) mod track_list;

@@ -6,9 +6,9 @@ use super::format::{
     canonical, find_lesson, first_word, header, lines, read, shortened, split_comment, split_word,
     whole_number, ErrorKind, FormatError, VERSION,
 };
-use crate::i18n::teaching_files::FileText;
 use crate::i18n::tracks::ResultsText;
 use crate::i18n::Locale;
+use crate::state::teaching::text::FileText;
 
 const KEYWORDS: &[&str] = &["lesson", "answer"];
 

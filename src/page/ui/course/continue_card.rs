@@ -6,18 +6,18 @@ use yew::prelude::*;
 
 use super::lessons::Lessons;
 use super::library::focus_library;
-use crate::i18n::course::CourseText;
 use crate::i18n::focus_view::FocusText;
-use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::core_course;
+use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::ui::diagram::Diagram;
 use crate::ui::icon::{sized, Icon};
+use crate::ui::shell_text::Shell;
 use crate::ui::workbench::panel::prose;
 
 #[derive(PartialEq, Properties)]

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::links::follow;
-use crate::i18n::course::CourseText;
 use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::lesson::results::{Results, Token};
 use crate::state::lesson::resume::ResumePoint;

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::filter::Filter;
 use super::lessons::Lessons;
-use crate::i18n::course::CourseText;
 use crate::state::lesson::catalogue::{all, LessonPosition};
+use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::symptom::Symptom;
 use crate::ui::focus;
 

@@ -12,13 +12,12 @@ use super::library::Library;
 use super::links::TeachButton;
 use super::search::{focus_search, search};
 use super::SearchProps;
-use crate::i18n::course::CourseText;
 use crate::i18n::tracks::ResultsText;
-use crate::i18n::welcome::WelcomeText;
 use crate::i18n::Locale;
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::core_course;
+use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::scenario::lang;
 use crate::state::msg::Msg;
 use crate::state::teaching::context::{self as teaching, use_teaching, Dialog};
@@ -31,6 +30,7 @@ use crate::ui::notice::notice;
 use crate::ui::page_header::{HeaderText, PageHeader};
 use crate::ui::storage::use_stored;
 use crate::ui::track::OrderSummaryText;
+use crate::ui::welcome::text::WelcomeText;
 use crate::ui::welcome::ScenesText;
 
 #[derive(PartialEq, Properties)]

@@ -4,9 +4,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::i18n::course::CourseText;
 use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
+use crate::state::lesson::course_text::CourseText;
 use crate::state::search::MAX_QUERY_CHARS;
 use crate::ui::focus;
 use crate::ui::icon::{sized, Icon};

@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::lessons::Lessons;
-use crate::i18n::welcome::WelcomeText;
 use crate::i18n::{number, Locale};
 use crate::state::search::{find, find_terms, Excerpt, Hit, Target, MAX_QUERY_CHARS};
 use crate::ui::icon::{icon, Icon};
+use crate::ui::welcome::text::WelcomeText;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

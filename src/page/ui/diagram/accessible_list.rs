@@ -10,9 +10,9 @@ use lockstep_view::stage::{
 };
 use yew::prelude::*;
 
+use crate::diagram::label_text::StageText;
 use crate::diagram::svg::{subject_id, subject_of};
 use crate::i18n::compare::CompareText;
-use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::message::MessageState;
 use crate::state::msg::Msg;

@@ -5,15 +5,15 @@ use std::rc::Rc;
 use web_sys::{Document, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::i18n::embed::EmbedText;
-use crate::i18n::shell::Shell;
-use crate::i18n::timeline::TransportText;
 use crate::platform::paint::Timed;
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize};
+use crate::ui::embed::text::EmbedText;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::shell_text::Shell;
 use crate::ui::time_slider::{room, use_slider};
+use crate::ui::workbench::timeline::text::TransportText;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(super) struct Props {

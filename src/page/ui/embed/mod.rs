@@ -3,12 +3,12 @@
 
 mod caption;
 mod controls;
+pub(crate) mod text;
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::i18n::embed::EmbedText;
 use crate::i18n::panel::PanelText;
 use crate::platform::embed::option;
 use crate::platform::media::prefers_reduced_motion;
@@ -16,6 +16,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Notice};
 use crate::ui::diagram::Diagram;
+use crate::ui::embed::text::EmbedText;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;

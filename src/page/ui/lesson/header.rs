@@ -5,8 +5,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::i18n::live::LiveText;
-use crate::i18n::presenter::PresenterText;
-use crate::i18n::shell::Shell;
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
@@ -16,7 +14,9 @@ use crate::ui::icon::{icon, Icon};
 use crate::ui::lazy::{lazy, Part};
 use crate::ui::lesson_form::LessonButton;
 use crate::ui::page_header::{PageHeader, ScreenButton};
+use crate::ui::presenter::controls_text::PresenterText;
 use crate::ui::presenter::track_heading;
+use crate::ui::shell_text::Shell;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -8,15 +8,12 @@ use yew::prelude::*;
 use super::invitations::action_label;
 use super::takeaway::experiment;
 use crate::diagram::time_chart::ChartText;
-use crate::i18n::course::CourseText;
 use crate::i18n::focus_view::FocusText;
-use crate::i18n::presenter::PresenterText;
-use crate::i18n::shell::Shell;
-use crate::i18n::timeline::TransportText;
 use crate::platform::paint::Timed;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::stops::Stop;
 use crate::state::lesson::verdict::Verdict;
 use crate::state::msg::{Msg, StepSize};
@@ -24,8 +21,11 @@ use crate::state::teaching::context::use_teaching;
 use crate::state::teaching::slides::SlideKind;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::lazy::{lazy, Part};
+use crate::ui::presenter::controls_text::PresenterText;
 use crate::ui::presenter::WorkshopText;
+use crate::ui::shell_text::Shell;
 use crate::ui::time_slider::use_slider;
+use crate::ui::workbench::timeline::text::TransportText;
 
 /// The longest time between the two clicks of a double click.
 const DOUBLE_CLICK_MS: f64 = 400.0;

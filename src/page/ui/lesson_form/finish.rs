@@ -5,7 +5,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::FormText;
-use crate::i18n::shell::Shell;
 use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
 use crate::state::teaching::context::{use_teaching, LessonUse, Request};
@@ -13,6 +12,7 @@ use crate::state::teaching::draft::{Draft, DraftError};
 use crate::state::teaching::store;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::shell_text::Shell;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {

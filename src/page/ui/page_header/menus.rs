@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::{HeaderText, Props};
 use crate::i18n::setup::SetupText;
-use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Theme};
@@ -15,6 +14,7 @@ use crate::state::teaching::context::{self as teaching, Dialog, Teaching};
 use crate::ui::code::CodeButton;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::shell_text::Shell;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct MenuProps {

@@ -14,7 +14,6 @@ pub(crate) use title::title;
 pub(crate) use views::ScreenButton;
 use yew::prelude::*;
 
-use crate::i18n::shell::Shell;
 use crate::platform::embed::is_embedded;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
@@ -24,6 +23,7 @@ use crate::state::teaching::context::use_teaching;
 use crate::ui::code::CodeButton;
 use crate::ui::icon::{icon, logo, Icon};
 use crate::ui::lazy::{lazy, Part};
+use crate::ui::shell_text::Shell;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -3,13 +3,13 @@
 use yew::prelude::*;
 
 use super::HeaderText;
-use crate::i18n::course::CourseText;
 use crate::i18n::live::ChallengeText;
 use crate::i18n::panel::PanelText;
 use crate::i18n::Locale;
 use crate::state::focus_view::Request;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::lesson::course_text::CourseText;
 use crate::state::setup::{Exit, Place};
 use crate::state::teaching::joined::JoinedTrack;
 use crate::ui::course::CourseLink;

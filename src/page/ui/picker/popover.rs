@@ -7,11 +7,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, Node};
 use yew::prelude::*;
 
-use crate::i18n::course::CourseText;
 use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::{listed, LessonPosition};
+use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::msg::{Msg, Tab};
 use crate::state::search::{find_lessons, MAX_QUERY_CHARS};

@@ -11,12 +11,12 @@ use yew::prelude::*;
 
 use super::sending::{order_button, Sending};
 use crate::diagram::geometry::Rect;
+use crate::diagram::label_text::StageText;
 use crate::diagram::layout::{Metrics, Slot};
 use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::live::LiveText;
 use crate::i18n::setup::SetupText;
-use crate::i18n::stage::StageText;
 use crate::state::focus_view::{use_focus_view, FocusView};
 use crate::state::frame::Frame;
 use crate::state::luck::LuckText;

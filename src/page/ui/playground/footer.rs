@@ -13,7 +13,6 @@ use crate::i18n::actions::DeedText;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::LiveText;
 use crate::i18n::number;
-use crate::i18n::timeline::TransportText;
 use crate::platform::embed::is_embedded;
 use crate::platform::paint::Timed;
 use crate::state::clock::SPEEDS;
@@ -31,6 +30,7 @@ use crate::ui::keys::on_escape;
 use crate::ui::lesson::{replay_icon, Notes};
 use crate::ui::select::{Choice, Select};
 use crate::ui::workbench::comparison::sign;
+use crate::ui::workbench::timeline::text::TransportText;
 
 /// The longest text in large type, in Latin characters.
 const MAX_LARGE_WIDTH: usize = 110;

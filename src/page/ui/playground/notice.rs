@@ -5,13 +5,13 @@ use yew::prelude::*;
 use super::super::prose::with_code;
 use super::Props;
 use crate::i18n::actions::DeedText;
-use crate::i18n::shell::Shell;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Request};
 use crate::state::playground::Notice;
 use crate::state::playground::{ControlText, Difference};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::shell_text::Shell;
 
 /// Further differences are only counted.
 const MAX_DIFFERENCES: usize = 3;

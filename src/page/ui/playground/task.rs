@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::super::prose::with_code;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::ChallengeText;
-use crate::i18n::presenter::PresenterText;
 use crate::i18n::Locale;
 use crate::platform::embed::is_embedded;
 use crate::state::frame::Frame;
@@ -25,6 +24,7 @@ use crate::state::teaching::context::{use_teaching, Request};
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
 use crate::ui::keys::on_escape;
+use crate::ui::presenter::controls_text::PresenterText;
 use crate::ui::presenter::Countdown;
 
 /// The button that opens and closes the bar's card.

@@ -8,7 +8,6 @@ use super::address::{challenge_address, qr_code, readable, slide_address};
 use super::countdown::Countdown;
 use super::labels::{following, interlude_name, lesson_title};
 use crate::i18n::live::ChallengeText;
-use crate::i18n::presenter::PresenterText;
 use crate::i18n::Locale;
 use crate::state::comments;
 use crate::state::lesson::scenario::lang;
@@ -16,6 +15,7 @@ use crate::state::playground::Challenge;
 use crate::state::teaching::context::{use_teaching, Dialog, Request};
 use crate::state::teaching::position::{Interlude, Position};
 use crate::state::teaching::slides::SlideKind;
+use crate::ui::presenter::controls_text::PresenterText;
 use crate::ui::track::dialog_button;
 use crate::ui::workbench::panel::prose;
 

@@ -3,13 +3,13 @@
 use lockstep_scenario::Control;
 
 use crate::i18n::live::ChallengeText;
-use crate::i18n::presenter::PresenterText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{next_of, LessonPosition};
 use crate::state::lesson::scenario::lang;
 use crate::state::teaching::position::{Interlude, Position};
 use crate::state::teaching::slides::SlideKind;
 use crate::state::teaching::track::Content;
+use crate::ui::presenter::controls_text::PresenterText;
 
 pub(crate) fn slide_name(kind: SlideKind, locale: Locale) -> String {
     let text = PresenterText(locale);

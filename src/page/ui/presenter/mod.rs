@@ -3,6 +3,7 @@
 mod address;
 mod address_dialog;
 mod card;
+pub(crate) mod controls_text;
 mod countdown;
 mod labels;
 mod notes;

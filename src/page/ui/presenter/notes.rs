@@ -15,7 +15,6 @@ use super::preview::{caption, Preview};
 use super::slide_key;
 use super::text::WorkshopText;
 use super::timer::Timer;
-use crate::i18n::presenter::PresenterText;
 use crate::i18n::tracks::HandoutText;
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::lang;
@@ -23,6 +22,7 @@ use crate::state::teaching::context::{use_teaching, Request};
 use crate::state::teaching::position::{Interlude, Position};
 use crate::state::teaching::slides::SlideKind;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::presenter::controls_text::PresenterText;
 use crate::ui::workbench::panel::prose;
 
 #[derive(PartialEq, Properties)]

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::card::{Card, Content};
-use crate::i18n::presenter::PresenterText;
 use crate::state::frame::Frame;
 use crate::state::teaching::context::use_teaching;
 use crate::state::teaching::slides::SlideKind;
+use crate::ui::presenter::controls_text::PresenterText;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

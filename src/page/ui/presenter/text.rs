@@ -1,4 +1,4 @@
-//! Texts for running a workshop that are not part of the public catalogues.
+//! Texts for running a workshop.
 
 use super::address::AddressError;
 use crate::i18n::catalogue;

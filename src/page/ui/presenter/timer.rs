@@ -3,10 +3,10 @@
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
-use crate::i18n::presenter::PresenterText;
 use crate::i18n::Locale;
 use crate::state::teaching::context::use_teaching;
 use crate::state::teaching::stopwatch::{clock, Stopwatch};
+use crate::ui::presenter::controls_text::PresenterText;
 
 const TICK_MS: u32 = 250;
 

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::i18n::explain::PageText;
 use crate::i18n::summary::{FindingReport, Moment, RemedyReport, RunReport, SummaryText};
-use crate::i18n::tools::ToolsText;
 use crate::i18n::{clock, Locale};
 use crate::state::comments;
 use crate::state::focus_view::{use_focus_view, Request};
@@ -13,6 +12,7 @@ use crate::state::msg::Msg;
 use crate::state::playground::fix::FixText;
 use crate::ui::copy::CopyButton;
 use crate::ui::focus;
+use crate::ui::tools_text::ToolsText;
 use crate::ui::workbench::panel::prose;
 
 /// Returns a click handler that sends `messages`, which lead back to the diagram.

@@ -7,10 +7,10 @@ use lockstep_scenario::{parse_time, write_time, Parameter};
 use yew::prelude::*;
 
 use crate::i18n::sweep::{SweepReport, SweepRow, SweepText};
-use crate::i18n::tools::ToolsText;
 use crate::i18n::{number, Locale};
 use crate::state::job::{Job, Task};
 use crate::ui::job::JobHandle;
+use crate::ui::tools_text::ToolsText;
 use crate::ui::workbench::panel::{prose, Field};
 
 /// The user's choice. It outlives the card, like the job.

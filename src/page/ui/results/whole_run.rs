@@ -7,10 +7,10 @@ use yew::prelude::*;
 use super::use_results;
 use crate::i18n::compare::CompareText;
 use crate::i18n::summary::{RunReport, SummaryText};
-use crate::i18n::tools::ToolsText;
 use crate::state::frame::Frame;
 use crate::state::setup::{use_setup, Request};
 use crate::ui::focus;
+use crate::ui::tools_text::ToolsText;
 use crate::ui::workbench::panel::prose;
 
 /// Maximum number of figures. The Results view has all of them.

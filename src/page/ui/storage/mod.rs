@@ -1,6 +1,7 @@
 //! Hooks and controls for stored data.
 
 mod delete_button;
+pub(crate) mod text;
 mod warning;
 
 use yew::prelude::*;

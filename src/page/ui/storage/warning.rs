@@ -4,10 +4,10 @@ use gloo_events::{EventListener, EventListenerOptions};
 use yew::prelude::*;
 
 use super::{download, file_name, use_stored};
-use crate::i18n::storage::StorageText;
 use crate::i18n::Locale;
 use crate::state::storage::{retry, unsaved_files, File};
 use crate::ui::icon::{sized, Icon};
+use crate::ui::storage::text::StorageText;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -8,7 +8,6 @@ use super::library::Library;
 use super::participants::List;
 use super::results::ResultsView;
 use super::summary::{OrderSummaryText, SummaryPage};
-use crate::i18n::presenter::PresenterText;
 use crate::i18n::tracks::{ExportText, ResultsText, TrackText};
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
@@ -19,6 +18,7 @@ use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::lesson_form::{FormText, LessonForm};
 use crate::ui::page_header::HeaderText;
+use crate::ui::presenter::controls_text::PresenterText;
 use crate::ui::storage::StorageWarning;
 
 fn title(dialog: &Dialog, locale: Locale) -> &'static str {

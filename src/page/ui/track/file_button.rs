@@ -3,8 +3,8 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::i18n::teaching_files::FileText;
 use crate::i18n::{input, Locale};
+use crate::state::teaching::text::FileText;
 use crate::ui::workbench::panel::files::{read_text, Opened};
 use crate::ui::workbench::panel::prose;
 

@@ -3,7 +3,6 @@
 use lockstep_scenario::{Program, Text};
 use yew::prelude::*;
 
-use crate::i18n::presenter::PresenterText;
 use crate::i18n::tracks::HandoutText;
 use crate::i18n::{span, Locale};
 use crate::state::comments;
@@ -13,6 +12,7 @@ use crate::state::playground::Challenge;
 use crate::state::teaching::context::Handout;
 use crate::state::teaching::slides::{notes, slides, slides_with, Ending, Slide, SlideKind};
 use crate::state::teaching::track::{Content, Item, NoteTarget, TextSlide};
+use crate::ui::presenter::controls_text::PresenterText;
 use crate::ui::presenter::{challenge_address, readable, slide_address, switched, Still};
 use crate::ui::workbench::panel::prose;
 

@@ -8,7 +8,6 @@ use super::details::Details;
 use super::editor::Editor;
 use super::file_button::FileButton;
 use super::unreadable::Unreadable;
-use crate::i18n::storage::StorageText;
 use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
 use crate::state::storage::{title_of, File};
@@ -17,6 +16,7 @@ use crate::state::teaching::store;
 use crate::state::teaching::track::{set_text, Track};
 use crate::state::teaching::track_list::{Action, Entry, Message, TrackList};
 use crate::ui::focus;
+use crate::ui::storage::text::StorageText;
 use crate::ui::storage::use_storage_change;
 
 impl Reducible for TrackList {

@@ -4,12 +4,12 @@ use yew::prelude::*;
 
 use super::file_button::FileButton;
 use super::unreadable::UnreadableResults;
-use crate::i18n::teaching_files::FileText;
 use crate::i18n::tracks::ResultsText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue;
 use crate::state::teaching::results::{Outcome, Results, Status, Summary};
 use crate::state::teaching::store;
+use crate::state::teaching::text::FileText;
 use crate::state::teaching::track::Content;
 use crate::ui::storage::{download, use_stored};
 

@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
-use crate::i18n::storage::StorageText;
 use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
 use crate::state::storage::File;
 use crate::state::teaching::store;
+use crate::ui::storage::text::StorageText;
 use crate::ui::storage::{download, use_stored, DeleteButton};
 
 #[derive(PartialEq, Properties)]

@@ -2,12 +2,12 @@
 
 mod control;
 mod tabs;
+pub(crate) mod text;
 
 pub(crate) use control::control;
 use tabs::Tabs;
 use yew::prelude::*;
 
-use crate::i18n::welcome::WelcomeText;
 use crate::i18n::{catalogue, Locale};
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
@@ -22,6 +22,7 @@ use crate::ui::icon::{icon, Icon};
 use crate::ui::page_header::PageHeader;
 use crate::ui::prose::with_code;
 use crate::ui::run_page::{Parts, Props};
+use crate::ui::welcome::text::WelcomeText;
 
 catalogue! {
     ScenesText;

@@ -9,12 +9,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::ScenesText;
-use crate::i18n::timeline::TransportText;
 use crate::i18n::Locale;
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::lesson::scenes::{Phase, SceneFile, Tour, Welcome, OUTCOME_MS, SCENES};
 use crate::state::msg::Msg;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::workbench::timeline::text::TransportText;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {

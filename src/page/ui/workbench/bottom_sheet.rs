@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 use crate::state::msg::Msg;
+use crate::ui::shell_text::Shell;
 
 /// Properties of [`SheetHandle`].
 #[derive(Clone, Debug, PartialEq, Properties)]

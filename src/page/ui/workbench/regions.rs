@@ -9,14 +9,14 @@ use super::bottom_sheet::SheetHandle;
 use super::panel::Panel;
 use super::splitter::{Line, Splitter};
 use super::timeline::Timeline;
-use crate::i18n::shell::Shell;
-use crate::i18n::stage::StageText;
+use crate::diagram::label_text::StageText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::highlight::rules;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::last_event::last_sentence;
 use crate::ui::results::ResultsView;
+use crate::ui::shell_text::Shell;
 
 pub(crate) fn regions(frame: &Rc<Frame>, on: &Callback<Msg>, on_second: &Callback<Msg>) -> Html {
     let text = Shell(frame.locale);

@@ -6,8 +6,8 @@ use super::queue::lock_width;
 use super::sizes::{Columns, SECTION_GAP};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Align, Anchor, Area as _, Context, Metrics, Picture, Slot, Style};
+use crate::diagram::processed_text::ProcessedText;
 use crate::diagram::scene::Tab;
-use crate::i18n::processed::ProcessedText;
 
 /// Width of a tab beyond its name: its padding, and room for a badge.
 const TAB_PADDING_EM: f64 = 2.6;

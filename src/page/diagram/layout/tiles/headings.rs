@@ -8,8 +8,8 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
     Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Slot, Style,
 };
+use crate::diagram::processed_text::ProcessedText;
 use crate::diagram::scene::Words;
-use crate::i18n::processed::ProcessedText;
 
 /// The height that the playground's columns fill at most. They keep their top while they grow.
 const PLAYGROUND_HEIGHT: f64 = 600.0;

@@ -11,10 +11,10 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{strongest, Area as _};
 use crate::diagram::layout::picture::{Align, Anchor, Picture, Shape, Style};
 use crate::diagram::layout::{ruler, Context, Metrics};
+use crate::diagram::processed_text::ProcessedText;
 use crate::diagram::scene::{
     Consumer, Lane, Rank, Row, Scene, Shelf, ShelfKind, Words, IN_USE, TROUBLED,
 };
-use crate::i18n::processed::ProcessedText;
 
 const COLUMNS: usize = 2;
 /// The number of rows of the Processed column in the playground.

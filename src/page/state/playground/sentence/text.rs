@@ -1,4 +1,4 @@
-//! Texts of the sentence, the counters and the challenges that are not part of the public catalogues.
+//! Texts of the sentence, the counters and the challenges.
 
 use crate::i18n::catalogue;
 

@@ -6,9 +6,9 @@
 use lockstep_sim::base::hash::StableHasher;
 
 use super::{built_in, Track, WORKSHOP};
-use crate::i18n::teaching_files::FileText;
 use crate::i18n::Locale;
 use crate::state::teaching::format::FormatError;
+use crate::state::teaching::text::FileText;
 
 /// In released links, this slide of the workshop is a challenge, which a lesson has replaced. A link
 /// to a later slide counts the lesson's further slides only if it has [`SECOND_EDITION`].

@@ -13,11 +13,11 @@ use yew::prelude::*;
 
 use super::files;
 use crate::i18n::panel::{one_problem, EditorText};
-use crate::i18n::storage::StorageText;
 use crate::state::lesson::scenario::is_told;
 use crate::state::msg::{Msg, Notice};
 use crate::ui::download::save;
 use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::storage::text::StorageText;
 
 /// Editor state shown by the toolbar.
 pub(crate) struct Edited<'a> {

@@ -10,10 +10,10 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::diagram::geometry::Rect;
+use crate::diagram::label_text::StageText;
 use crate::diagram::svg::{subject_id, Path};
 use crate::diagram::text::DiagramText;
 use crate::i18n::number;
-use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::actions;

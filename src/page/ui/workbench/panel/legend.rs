@@ -5,8 +5,8 @@ use lockstep_view::legend_states::States;
 use lockstep_view::stage::SlotState;
 use yew::prelude::*;
 
+use crate::diagram::label_text::StageText;
 use crate::diagram::text::DiagramText;
-use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::message::MessageState;
 use crate::state::run::RunHandle;

@@ -4,9 +4,9 @@ use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_view::lifecycle::{Lifecycle, State, Visit};
 use yew::prelude::*;
 
+use crate::diagram::lifecycle_text::LifecycleText;
 use crate::diagram::svg::Path;
 use crate::diagram::text::state_name;
-use crate::i18n::lifecycle::LifecycleText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::{clock, span, Locale};
 use crate::state::msg::Msg;

@@ -16,13 +16,13 @@ use yew::prelude::*;
 
 use super::lookup;
 use crate::i18n::log::Log as LogText;
-use crate::i18n::lookup::LookupText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::{clock, number, Locale};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::run::RunData;
 use crate::ui::icon::{sized, Icon};
+use crate::ui::workbench::panel::lookup_text::LookupText;
 use crate::ui::workbench::timeline::marks::command_of;
 
 /// Height of a row in pixels; two lines of text fit.

@@ -7,12 +7,12 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::log_search::Search;
 use yew::prelude::*;
 
-use crate::i18n::lookup::LookupText;
 use crate::i18n::number;
 use crate::i18n::sentence::Speaker;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::run::RunData;
+use crate::ui::workbench::panel::lookup_text::LookupText;
 
 /// Maximum number of messages listed.
 const MAX_LISTED: usize = 50;

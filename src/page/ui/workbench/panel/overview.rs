@@ -8,13 +8,13 @@ use lockstep_view::overview::{self, Card, Verdict};
 use lockstep_view::stage::{Named, StageView};
 use yew::prelude::*;
 
-use crate::i18n::overview::OverviewText;
-use crate::i18n::stage::StageText;
+use crate::diagram::label_text::StageText;
 use crate::i18n::{number, Locale};
 use crate::state::msg::Msg;
 use crate::ui::element_width::use_width;
 use crate::ui::text_width;
 use crate::ui::token::Hue;
+use crate::ui::workbench::panel::overview_text::OverviewText;
 
 /// Minimum width of a card and its gap, in px.
 const MIN_CARD_W: f64 = 215.0;

@@ -6,15 +6,15 @@ use js_sys::Date;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use crate::i18n::storage::StorageText;
-use crate::i18n::tools::ToolsText;
 use crate::i18n::Locale;
 use crate::state::recent::{self, Entry, Status};
 use crate::state::storage::{self, title_of, Area};
 use crate::ui::dialog::use_dialog;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::storage::text::StorageText;
 use crate::ui::storage::{use_storage_change, DeleteButton};
+use crate::ui::tools_text::ToolsText;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {

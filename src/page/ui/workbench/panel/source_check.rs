@@ -12,13 +12,13 @@ use lockstep_sim::session::Session;
 use yew::prelude::*;
 
 use super::expectations::{verdict_views, Checked};
-use crate::i18n::progress::ProgressText;
 use crate::i18n::{clock, number, Locale};
 use crate::platform::real_time;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::luck::{Doubt, GoalCheck, Standing};
 use crate::state::slice::{percent, Slice, Status, EVENTS_PER_UNIT, FIRST_SLICE_MS, SLICE_MS};
 use crate::ui::progress::{Progress, Task, TaskProgress};
+use crate::ui::progress_text::ProgressText;
 
 /// Debounce delay before the source is checked, in ms.
 const DEBOUNCE_MS: u32 = 150;

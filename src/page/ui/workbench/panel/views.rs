@@ -4,10 +4,10 @@
 use yew::prelude::*;
 
 use super::charts::Range;
-use crate::i18n::views::{ChartsText, ViewsText};
 use crate::i18n::Locale;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::select::{Choice, Select};
+use crate::ui::workbench::panel::views_text::{ChartsText, ViewsText};
 
 /// Minimum width for two columns of cards, in pixels.
 const TWO_COLUMNS_PX: u32 = 680;

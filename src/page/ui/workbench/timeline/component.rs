@@ -19,7 +19,6 @@ use super::rows::{Arrangement, Projection};
 use super::ruler::{Lines, Ruler};
 use super::{comparison, paint, pointer, size, SharedView};
 use crate::diagram::svg::subject_id;
-use crate::i18n::timeline::TimelineText;
 use crate::i18n::{clock, number};
 use crate::platform::paint::use_painter;
 use crate::state::frame::Frame;
@@ -28,6 +27,7 @@ use crate::ui::actions::use_long_press;
 use crate::ui::icon::{broken_mark, icon, Icon};
 use crate::ui::select::{Choice, Select};
 use crate::ui::workbench::focused_queue::{bring, use_concern};
+use crate::ui::workbench::timeline::text::TimelineText;
 
 /// Storage key of the row arrangement.
 const ROWS: &str = "lockstep.rows";

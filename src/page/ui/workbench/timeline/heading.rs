@@ -7,11 +7,8 @@ use lockstep_sim::runtime::names::TopicUse;
 use yew::prelude::*;
 
 use crate::i18n::compare::CompareText;
-use crate::i18n::keys::KeysText;
 use crate::i18n::number;
 use crate::i18n::sentence::Speaker;
-use crate::i18n::shell::Shell;
-use crate::i18n::timeline::{TimelineText, TransportText};
 use crate::i18n::Locale;
 use crate::platform::paint::Timed;
 use crate::state::clock::SPEEDS;
@@ -21,8 +18,11 @@ use crate::state::guide::GUIDED;
 use crate::state::msg::{Msg, StepSize, StopAt};
 use crate::ui::diagram;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::keys_text::KeysText;
 use crate::ui::page_header::Menu;
 use crate::ui::select::{Choice, Select};
+use crate::ui::shell_text::Shell;
+use crate::ui::workbench::timeline::text::{TimelineText, TransportText};
 use crate::ui::workbench::WorkbenchText;
 
 #[derive(PartialEq, Properties)]

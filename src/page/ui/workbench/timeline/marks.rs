@@ -15,12 +15,12 @@ use super::rows::TimerView;
 use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
-use crate::i18n::timeline::TimelineText;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::msg::Msg;
 use crate::state::run::RunData;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::workbench::timeline::text::TimelineText;
 
 /// Maximum number of labelled marks; further ones are unlabelled ticks.
 const MAX_WORDS: usize = 40;

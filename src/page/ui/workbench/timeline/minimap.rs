@@ -8,8 +8,8 @@ use yew::prelude::*;
 use super::geometry::{Px, View};
 use super::pointer::MinimapHandlers;
 use super::rows::Projection;
-use crate::i18n::timeline::TimelineText;
 use crate::state::frame::Frame;
+use crate::ui::workbench::timeline::text::TimelineText;
 
 /// Height of the strip in pixels.
 const HEIGHT: f64 = 10.0;

@@ -28,6 +28,7 @@ mod rows;
 mod ruler;
 #[cfg(target_arch = "wasm32")]
 mod size;
+pub(crate) mod text;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) use component::Timeline;

@@ -5,8 +5,8 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::timeline::{GapCause, GapView, RowKey, Window, OPEN_MS};
 
 use super::row::Named;
-use crate::i18n::timeline::TimelineText;
 use crate::state::run::RunData;
+use crate::ui::workbench::timeline::text::TimelineText;
 
 /// Adds the outages to a row's gaps, in place of the gaps that lie within one.
 pub(super) fn add_outages(

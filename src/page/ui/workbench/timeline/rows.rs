@@ -14,14 +14,14 @@ use super::marks::{self, MarkView};
 use super::minimap;
 use super::outages::add_outages;
 use super::row::Named;
+use crate::diagram::label_text::StageText;
 use crate::i18n::number;
 use crate::i18n::sentence::{queue_name, Speaker};
-use crate::i18n::stage::StageText;
-use crate::i18n::timeline::TimelineText;
 use crate::state::frame::Frame;
 use crate::state::run::RunData;
 use crate::state::timeline_stalls::timeline_stalls;
 use crate::ui::token::Hue;
+use crate::ui::workbench::timeline::text::TimelineText;
 
 /// Maximum number of timers considered; more would not fit on the screen.
 const MAX_TIMERS: usize = 400;
@@ -175,7 +175,7 @@ impl Projection {
                 queue,
                 client,
                 Some(msg),
-                crate::i18n::stage::StageText(speaker.locale).resumes().to_owned(),
+                crate::diagram::label_text::StageText(speaker.locale).resumes().to_owned(),
             ),
             TimerKind::Relock { queue, client } if shows(client) => {
                 (queue, client, None, texts.relock(speaker.client(client)))

@@ -12,11 +12,11 @@ use yew::prelude::*;
 
 use super::{is_checked, LIST};
 use crate::i18n::sentence::Speaker;
-use crate::i18n::shell::Shell;
 use crate::i18n::{clock, Locale};
 use crate::state::msg::{Msg, Tab};
 use crate::state::run::RunHandle;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::shell_text::Shell;
 
 /// Properties of [`List`].
 #[derive(PartialEq, Properties)]

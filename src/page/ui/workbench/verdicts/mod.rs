@@ -11,12 +11,12 @@ use yew::prelude::*;
 
 use crate::i18n::number;
 use crate::i18n::sentence::Speaker;
-use crate::i18n::shell::Shell;
 use crate::platform::embed::is_embedded;
 use crate::platform::paint::Timed;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::shell_text::Shell;
 
 mod list;
 mod throttle;

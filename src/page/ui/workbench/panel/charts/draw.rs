@@ -5,12 +5,12 @@ use lockstep_view::charts::{Bucket, ChartsView, Quantiles};
 
 use super::rows::{selected_queue, without_progress};
 use super::OVER_TIME;
-use crate::i18n::views::ChartsText;
 use crate::i18n::{left, number};
 use crate::state::frame::Frame;
 use crate::ui::plot::{
     columns, lines, shares, ticks, Column, Columns, Line, Lines, Margins, Rank, Share, Shares,
 };
+use crate::ui::workbench::panel::views_text::ChartsText;
 
 /// Height of a chart over time in pixels.
 const HEIGHT_PX: u32 = 236;
@@ -277,8 +277,8 @@ impl ChartRenderer<'_> {
             (true, _) => texts.none_waits().to_owned(),
             (false, 0) => texts.waiting_note().to_owned(),
             (false, more) => {
-                let more =
-                    crate::i18n::views::ViewsText(self.frame.locale).more(&number(more as i64));
+                let more = crate::ui::workbench::panel::views_text::ViewsText(self.frame.locale)
+                    .more(&number(more as i64));
                 format!("{} · {more}", texts.waiting_note())
             }
         };

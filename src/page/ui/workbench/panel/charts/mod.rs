@@ -11,7 +11,6 @@ use yew::prelude::*;
 
 use super::throttle::use_throttled_frame;
 use super::views::{card, fits_two_columns, table, TableCell};
-use crate::i18n::views::{ChartsText, ViewsText};
 use crate::i18n::{clock, number, Locale};
 use crate::platform::viewport;
 use crate::state::frame::Frame;
@@ -19,6 +18,7 @@ use crate::state::msg::Msg;
 use crate::ui::download::save;
 use crate::ui::element_width::use_width;
 use crate::ui::plot::{csv, svg_file, Drawn, Margins};
+use crate::ui::workbench::panel::views_text::{ChartsText, ViewsText};
 
 mod draw;
 mod range;

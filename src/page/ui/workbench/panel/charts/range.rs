@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::Ms;
 
-use crate::i18n::views::ChartsText;
+use crate::ui::workbench::panel::views_text::ChartsText;
 
 /// A time range that ends at the current time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use super::super::views::TableCell;
 use super::instant;
-use crate::i18n::views::{ChartsText, ViewsText};
 use crate::i18n::{left, number};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
+use crate::ui::workbench::panel::views_text::{ChartsText, ViewsText};
 
 /// Maximum rows and queue columns of a time-series table. The CSV export is complete.
 const MAX_ROWS: usize = 30;

@@ -8,11 +8,11 @@ use yew::prelude::*;
 use super::{strip_name, strip_note};
 use crate::diagram::geometry::Rect;
 use crate::diagram::svg::fall;
-use crate::i18n::views::OrderText;
 use crate::state::frame::Frame;
 use crate::state::message::MessageState;
 use crate::ui::draw::{classes, Draw};
 use crate::ui::token::{radius, shape, size, Hue, Look};
+use crate::ui::workbench::panel::views_text::OrderText;
 
 /// Width of a card's frame and padding, in pixels.
 const FRAME_PX: u32 = 34;

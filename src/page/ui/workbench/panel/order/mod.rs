@@ -13,7 +13,6 @@ use yew::prelude::*;
 use super::throttle::use_throttled_frame;
 use super::views::{fits_two_columns, table, TableCell};
 use crate::diagram::svg::subject_of;
-use crate::i18n::views::{OrderText, ViewsText};
 use crate::i18n::{clock, number};
 use crate::state::frame::Frame;
 use crate::state::message::MessageState;
@@ -21,6 +20,7 @@ use crate::state::msg::{Msg, Tab};
 use crate::ui::element_width::use_width;
 use crate::ui::icon::{broken_mark, sized, Icon};
 use crate::ui::token::{Hue, Look, Token};
+use crate::ui::workbench::panel::views_text::{OrderText, ViewsText};
 
 mod draw;
 

@@ -13,10 +13,10 @@ use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::views::fits_two_columns;
-use crate::i18n::views::RoutingText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::element_width::use_width;
+use crate::ui::workbench::panel::views_text::RoutingText;
 
 mod charts;
 mod controls;

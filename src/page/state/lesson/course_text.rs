@@ -1,6 +1,6 @@
 //! Texts of the course page.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the course page.
     CourseText;
     plain {
@@ -38,7 +38,7 @@ crate::catalogue! {
 
 impl CourseText {
     /// Returns the subtitle of a core lesson, by its id.
-    pub fn subtitle(self, id: &str) -> Option<&'static str> {
+    pub(crate) fn subtitle(self, id: &str) -> Option<&'static str> {
         let (en, zh) = match id {
             "core-01-why-order-matters" => ("Shipped before it was paid", "还没付款就发货了"),
             "core-02-message-groups" => ("One order, one queue", "同一订单，同一队列"),

@@ -1,6 +1,6 @@
 //! Texts about recordings of real RocketMQ clusters.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the line that says which recordings a lesson matches.
     RecordedText;
     plain {

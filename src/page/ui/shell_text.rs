@@ -1,6 +1,6 @@
 //! Texts of the page shell: the header and the layout around the regions.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the page shell.
     Shell;
     plain {

@@ -1,6 +1,6 @@
 //! Texts of the progress indicator for long work.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of long seeks, comparisons and checks.
     ProgressText;
     plain {

@@ -1,6 +1,6 @@
 //! Texts of the first visit.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the welcome banner.
     WelcomeText;
     plain {

@@ -1,6 +1,6 @@
 //! Texts of the Processed column, in the focus view and the workbench.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the Processed column.
     ProcessedText;
     plain {

@@ -1,6 +1,6 @@
 //! Texts about data in browser storage.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts for unsaved, unreadable and recent data.
     StorageText;
     plain {

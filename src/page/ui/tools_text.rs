@@ -1,6 +1,6 @@
 //! Texts of the page's diagnosis and fault search, and of the editor's completion and reference.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the diagnosis, the fault search and the editor's help.
     ToolsText;
     plain {
@@ -36,15 +36,6 @@ crate::catalogue! {
     with {
         cut_short(time: &str) = "The run reached its size limit at {time}; the results do not include later events.", "模拟于 {time} 达到规模上限，结果不包含此后的事件。";
         bad_runs(most: u32) = "The number of fault schedules must be between 1 and {most}.", "故障组合数必须在 1 到 {most} 之间。";
-        previous_instance(name: &str) = "the previous instance of {name}", "重启前的 {name}";
         go_to(time: &str) = "Go to {time}", "跳转到 {time}";
-    }
-}
-
-/// Returns `earlier`, described as a previous instance if `later` has the same name.
-pub(crate) fn earlier_name(locale: crate::Locale, earlier: &str, later: &str) -> String {
-    match earlier == later {
-        true => ToolsText(locale).previous_instance(earlier),
-        false => earlier.to_owned(),
     }
 }

@@ -1,6 +1,6 @@
 //! Texts of the charts, the order strips and the routing calculator.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts shared by the three views.
     ViewsText;
     plain {
@@ -22,7 +22,7 @@ crate::catalogue! {
     }
 }
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the charts.
     ChartsText;
     plain {
@@ -84,7 +84,7 @@ crate::catalogue! {
     }
 }
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the order strips.
     OrderText;
     plain {
@@ -126,7 +126,7 @@ crate::catalogue! {
     }
 }
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the routing calculator.
     RoutingText;
     plain {

@@ -1,6 +1,6 @@
 //! Texts of presentation mode and the notes window.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of presentation mode and the notes window.
     PresenterText;
     plain {

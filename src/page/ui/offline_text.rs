@@ -1,7 +1,7 @@
 //! Texts for an unavailable network or storage. The loading screen, which must work without
 //! WebAssembly, has its texts in `www/loader/screen.html`.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts for failed downloads and writes.
     OfflineText;
     plain {

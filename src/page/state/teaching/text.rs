@@ -1,6 +1,6 @@
 //! Errors in track files, track links and progress files.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Errors in track files, track links and progress files.
     FileText;
     plain {

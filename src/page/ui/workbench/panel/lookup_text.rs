@@ -1,6 +1,6 @@
 //! Texts of the message lookup in the log.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the lookup by key, tag or message group key.
     LookupText;
     plain {

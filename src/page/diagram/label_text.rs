@@ -4,9 +4,9 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::pop::ActKind;
 use lockstep_view::stage::{ConsumerKind, GroupView, HoldState, LaneView, StallCause};
 
-use super::Locale;
+use crate::i18n::Locale;
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the stage.
     StageText;
     plain {
@@ -117,12 +117,12 @@ crate::catalogue! {
 
 impl StageText {
     /// Returns the heading for a consumer group: its name and consumption mode.
-    pub fn group(self, group: &GroupView) -> String {
+    pub(crate) fn group(self, group: &GroupView) -> String {
         format!("{}, {}", group.name, self.group_kind(group))
     }
 
     /// Returns the consumption mode of a group.
-    pub fn group_kind(self, group: &GroupView) -> &'static str {
+    pub(crate) fn group_kind(self, group: &GroupView) -> &'static str {
         match (group.pop, group.pop_orderly, group.listener) {
             (true, true, _) => self.pop_fifo(),
             (true, false, _) => self.pop_unordered(),
@@ -132,7 +132,7 @@ impl StageText {
     }
 
     /// Returns the label of a client type.
-    pub fn kind(self, kind: ConsumerKind) -> &'static str {
+    pub(crate) fn kind(self, kind: ConsumerKind) -> &'static str {
         match kind {
             ConsumerKind::Classic => "",
             ConsumerKind::Push => self.push(),
@@ -150,7 +150,7 @@ impl StageText {
     }
 
     /// Returns the label of a hold's state.
-    pub fn doing(self, state: HoldState) -> &'static str {
+    pub(crate) fn doing(self, state: HoldState) -> &'static str {
         match state {
             HoldState::NoThread => self.no_thread(),
             HoldState::Handling { .. } => self.handling(),
@@ -162,17 +162,17 @@ impl StageText {
     }
 
     /// Returns the label of a read-only or write-only queue.
-    pub fn limits(self, lane: &LaneView) -> Option<&'static str> {
+    pub(crate) fn limits(self, lane: &LaneView) -> Option<&'static str> {
         match (lane.readable, lane.writable) {
             (true, false) => Some(self.read_only()),
             (false, true) => Some(self.write_only()),
-            (false, false) => Some(super::focus_view::SceneText(self.0).not_in_route()),
+            (false, false) => Some(crate::i18n::focus_view::SceneText(self.0).not_in_route()),
             (true, true) => None,
         }
     }
 
     /// Returns the name of a lane.
-    pub fn lane(self, lane: &LaneView) -> &str {
+    pub(crate) fn lane(self, lane: &LaneView) -> &str {
         if lane.retry {
             self.retry_queue()
         } else {
@@ -181,7 +181,7 @@ impl StageText {
     }
 
     /// Formats a number of queues.
-    pub fn queues(self, count: u32) -> String {
+    pub(crate) fn queues(self, count: u32) -> String {
         match (self.0, count) {
             (Locale::En, 1) => "1 queue".to_owned(),
             (Locale::En, n) => format!("{n} queues"),
@@ -190,7 +190,7 @@ impl StageText {
     }
 
     /// Describes why a queue is stalled.
-    pub fn stands(self, stands: &StallCause) -> String {
+    pub(crate) fn stands(self, stands: &StallCause) -> String {
         match stands {
             StallCause::Suspended { name, .. } => self.suspended_by(&name.label),
             StallCause::Retrying { name } => self.retrying(&name.label),
@@ -203,7 +203,7 @@ impl StageText {
 
     /// Describes the dead letters of other groups: the first group, and the number of further
     /// groups.
-    pub fn tray_elsewhere(self, group: &str, count: u32, more: usize) -> String {
+    pub(crate) fn tray_elsewhere(self, group: &str, count: u32, more: usize) -> String {
         let first = self.0.pick(format!("{group} has {count}"), format!("{group} 有 {count} 条"));
         match more {
             0 => first,

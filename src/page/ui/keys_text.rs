@@ -1,6 +1,6 @@
 //! Texts of the keyboard shortcut help.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Descriptions of the keyboard shortcuts.
     KeysText;
     plain {

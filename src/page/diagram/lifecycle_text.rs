@@ -1,6 +1,6 @@
-//! Texts of the lifecycle diagram. States that tokens also have are named in [`crate::stage`].
+//! Texts of the lifecycle diagram. States that tokens also have are named in [`crate::diagram::label_text`].
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the lifecycle diagram.
     LifecycleText;
     plain {

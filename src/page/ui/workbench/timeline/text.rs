@@ -1,6 +1,6 @@
 //! Texts of the playback controls and the timeline.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the playback controls.
     TransportText;
     plain {
@@ -33,7 +33,7 @@ crate::catalogue! {
     }
 }
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the timeline.
     TimelineText;
     plain {

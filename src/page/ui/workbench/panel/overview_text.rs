@@ -2,7 +2,7 @@
 
 use lockstep_view::overview::{Routing, Verdict};
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the overview.
     OverviewText;
     plain {
@@ -24,7 +24,7 @@ crate::catalogue! {
 
 impl OverviewText {
     /// Describes how producers select a queue.
-    pub fn routing(self, routing: Routing) -> &'static str {
+    pub(crate) fn routing(self, routing: Routing) -> &'static str {
         match routing {
             Routing::ByKey => self.by_key(),
             Routing::RoundRobin => self.round_robin(),
@@ -34,7 +34,7 @@ impl OverviewText {
     }
 
     /// Returns the label and the explanation of a verdict; `None` if it is in order.
-    pub fn verdict(self, verdict: Verdict) -> Option<(&'static str, &'static str)> {
+    pub(crate) fn verdict(self, verdict: Verdict) -> Option<(&'static str, &'static str)> {
         match verdict {
             Verdict::Violated => Some((self.violated(), self.violated_hint())),
             Verdict::Reordered => Some((self.reordered(), self.reordered_hint())),

@@ -1,6 +1,6 @@
 //! Texts of sharing and of the embedded player.
 
-crate::catalogue! {
+crate::i18n::catalogue! {
     /// Texts of the share card, of copying by hand and of the embedded player.
     EmbedText;
     plain {
