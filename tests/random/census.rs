@@ -99,8 +99,8 @@ fn held(world: &World, group: GroupId, queue: MessageQueue) -> BTreeSet<i64> {
             held.extend(entry.iter().flat_map(|e| e.waiting().chain(e.taken())).map(|m| m.offset));
         }
         if let Some(client) = process.grpc() {
-            let lanes = client.lanes.iter().flat_map(|lane| &lane.messages);
-            let mine = lanes.chain(&client.held).filter(|d| d.handle.queue == queue);
+            let sequences = client.sequences.iter().flat_map(|sequence| &sequence.messages);
+            let mine = sequences.chain(&client.held).filter(|d| d.handle.queue == queue);
             held.extend(mine.map(|d| d.handle.offset));
         }
     }

@@ -164,8 +164,8 @@ impl Run<'_> {
             let popped_ms = |client: ClientId, queue, offset: u32| {
                 let of = world.clients[client.index()].grpc();
                 let held = |of: &GrpcClient| {
-                    let lanes = of.lanes.iter().flat_map(|lane| &lane.messages);
-                    let mut handles = lanes.chain(&of.held).map(|d| d.handle);
+                    let sequences = of.sequences.iter().flat_map(|sequence| &sequence.messages);
+                    let mut handles = sequences.chain(&of.held).map(|d| d.handle);
                     let own = |h: &Handle| (h.queue, h.offset) == (queue, i64::from(offset));
                     handles.rfind(own).map(|handle| handle.pop_ms)
                 };

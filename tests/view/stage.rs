@@ -15,21 +15,22 @@ const LOOKS: i64 = 24;
 /// Inconsistencies in a view.
 fn faults(view: &StageView) -> Vec<String> {
     let mut faults = Vec::new();
-    for lane in &view.lanes {
-        let name = &lane.name;
-        if !lane.slots.windows(2).all(|pair| pair[0].offset < pair[1].offset) {
+    for queue in &view.queues {
+        let name = &queue.name;
+        if !queue.slots.windows(2).all(|pair| pair[0].offset < pair[1].offset) {
             faults.push(format!("{name}: offsets do not rise"));
         }
-        let range = lane.min..lane.max;
-        if !lane.slots.iter().all(|slot| range.contains(&slot.offset)) {
+        let range = queue.min..queue.max;
+        if !queue.slots.iter().all(|slot| range.contains(&slot.offset)) {
             faults.push(format!("{name}: a slot outside of what is stored"));
         }
-        let gap = i64::from(lane.hidden > 0);
-        if !lane.slots.is_empty() && lane.shown() + lane.hidden + gap != lane.max - lane.first {
+        let gap = i64::from(queue.hidden > 0);
+        if !queue.slots.is_empty() && queue.shown() + queue.hidden + gap != queue.max - queue.first
+        {
             faults.push(format!("{name}: some offsets are neither seen nor counted"));
         }
         // A record that is marked as having a token in its slot has one.
-        for slot in &lane.slots {
+        for slot in &queue.slots {
             let of = |place: &TokenLocation| matches!(place, TokenLocation::Slot { offset, .. } if *offset == slot.offset);
             let mut tokens = view.tokens.iter().filter(|t| t.name.msg == slot.name.msg);
             let there = tokens.any(|token| of(&token.place));
@@ -72,7 +73,7 @@ fn look(path: &Path) -> Vec<String> {
                 journal,
                 columns: &|_| 8,
                 clock_ms: at_ms,
-                most_lanes: 12,
+                most_queues: 12,
                 opened: None,
                 history: &history,
             };

@@ -117,11 +117,12 @@ impl States {
             TokenState::Scheduled => Self::SCHEDULED,
             TokenState::Dead => Self::DEAD,
         });
-        let slots = view.lanes.iter().flat_map(|lane| &lane.slots).map(|slot| match slot.state {
-            SlotState::Done => Self::ACKNOWLEDGED,
-            SlotState::Dead => Self::DEAD,
-            _ => Self::NONE,
-        });
+        let slots =
+            view.queues.iter().flat_map(|queue| &queue.slots).map(|slot| match slot.state {
+                SlotState::Done => Self::ACKNOWLEDGED,
+                SlotState::Dead => Self::DEAD,
+                _ => Self::NONE,
+            });
         tokens.chain(slots).fold(Self::NONE, Self::with)
     }
 }

@@ -238,7 +238,7 @@ fn subscriptions(world: &World) -> Vec<Subscription> {
     all.into_iter().take(MAX_CARDS).collect()
 }
 
-/// Returns the sum of the lags that the stage shows on the topic's lanes. The consumer offset is
+/// Returns the sum of the lags that the stage shows on the topic's queues. The consumer offset is
 /// that of the queue's owner, or else the broker's.
 fn lag(world: &World, (topic, group): Subscription) -> i64 {
     let config = &world.shared.names.topics[topic.index()];
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn counts_follow_the_shown_state_and_lag_matches_the_lanes() {
+    fn counts_follow_the_shown_state_and_lag_matches_the_queues() {
         let mut session = session(GLOBAL, 10_000);
         let mut overview = Overview::default();
         overview.cards(&session, 1, session.world());
@@ -307,8 +307,8 @@ mod tests {
         let counts: Vec<_> = cards.iter().map(|c| (c.queues, c.handled, c.lag)).collect();
         assert_eq!(counts, [(1, 0, 4), (2, 1, 3)]);
         for card in cards {
-            let lanes = stage(&session, card.group.index()).lanes;
-            assert_eq!(card.lag, lanes.iter().map(|lane| lane.lag()).sum::<i64>());
+            let queues = stage(&session, card.group.index()).queues;
+            assert_eq!(card.lag, queues.iter().map(|queue| queue.lag()).sum::<i64>());
         }
     }
 

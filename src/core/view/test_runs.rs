@@ -24,7 +24,7 @@ pub(crate) fn stage(session: &Session, group: usize) -> StageView {
         topic: None,
         journal: session.journal(),
         columns: &|_| 12,
-        most_lanes: 12,
+        most_queues: 12,
         clock_ms: world.now_ms(),
         opened: None,
         history: &history,

@@ -77,7 +77,7 @@ crate::catalogue! {
         invisible = "A delivered message is not redelivered until its invisible time expires", "已投递的消息在不可见时间内不再投递";
         ordered_pop = "An unacknowledged message blocks its queue", "未确认的消息会阻塞所在队列";
         group_pop = "An unacknowledged message blocks its message group", "未确认的消息只阻塞所在的消息组";
-        fifo_lane = "In an ordered consumer group, a push consumer processes each batch sequentially", "顺序消费组的 PushConsumer 串行处理每批消息";
+        fifo_sequence = "In an ordered consumer group, a push consumer processes each batch sequentially", "顺序消费组的 PushConsumer 串行处理每批消息";
         retry_policy = "The consumer group's retry policy sets the delay before a retry", "失败消息的重试间隔由消费组的重试策略决定";
         acknowledge = "A message counts as consumed when the broker receives its ack", "Broker 收到确认后，消息才算消费完成";
         revive = "In unordered consumption, unacknowledged messages go to the retry topic", "非顺序消费时，未确认的消息进入重试主题";
@@ -202,7 +202,7 @@ impl Speaker<'_> {
             Rule::Invisible => text.invisible(),
             Rule::OrderedPop => text.ordered_pop(),
             Rule::GroupPop => text.group_pop(),
-            Rule::FifoLane => text.fifo_lane(),
+            Rule::FifoSequence => text.fifo_sequence(),
             Rule::RetryPolicy => text.retry_policy(),
             Rule::Acknowledge => text.acknowledge(),
             Rule::Revive => text.revive(),

@@ -160,14 +160,14 @@ impl Speaker<'_> {
             Reason::Behind { client: id, head, doing, between, same_group } => {
                 let (head, client) = (&self.msg(head), self.client(id));
                 let push = self.world.clients.get(id.index()).and_then(|process| process.grpc());
-                // If the client's processing lanes are per message group, a message waits only for
+                // If the client's processing sequences are per message group, a message waits only for
                 // its own group.
-                let by_lane = push.is_some_and(|push| {
+                let by_sequence = push.is_some_and(|push| {
                     push.kind == GrpcKind::Push && (by_group || push.accelerator)
                 });
                 let first = match doing {
-                    Doing::Handled { until_ms } if by_lane => {
-                        text.behind_in_lane(head, client, &at(until_ms))
+                    Doing::Handled { until_ms } if by_sequence => {
+                        text.behind_in_sequence(head, client, &at(until_ms))
                     }
                     Doing::Handled { until_ms } if self.is_simple(id) => {
                         text.behind_in_loop(head, client, &at(until_ms))

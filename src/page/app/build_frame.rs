@@ -18,7 +18,7 @@ use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::run::RunData;
 use crate::state::selected_violation::SelectedViolation;
 use crate::state::settings::Settings;
-use crate::ui::workbench::MAX_LANES;
+use crate::ui::workbench::MAX_QUEUES;
 
 /// The records around a consumer offset whose states the panels can look up.
 const SLOTS_PER_QUEUE: usize = 12;
@@ -77,7 +77,7 @@ fn apply_labels(stage: &mut StageView, scenario: &Scenario, locale: Locale) {
     let senders = stage.ports.iter_mut().flat_map(|port| &mut port.senders);
     let consumers = stage.consumers.iter_mut().map(|consumer| &mut consumer.name);
     let members = stage.other_groups.iter_mut().flat_map(|group| &mut group.members);
-    let owners = stage.lanes.iter_mut().filter_map(|lane| match &mut lane.lock {
+    let owners = stage.queues.iter_mut().filter_map(|queue| match &mut queue.lock {
         LockView::Held { name, .. } => Some(name),
         _ => None,
     });
@@ -112,7 +112,7 @@ impl View<'_> {
 
         let now_ms = play.shown_ms() as Ms;
         let mut stage = self.shown_stage(&play.handle(side).read(), now_ms);
-        play.set_queue_count(side, stage.lanes.len());
+        play.set_queue_count(side, stage.queues.len());
         apply_labels(&mut stage, self.scenario, settings.locale);
 
         let core = play.handle(side).read();
@@ -182,7 +182,7 @@ impl View<'_> {
             journal: session.journal(),
             columns: &|_| SLOTS_PER_QUEUE,
             clock_ms: now_ms,
-            most_lanes: MAX_LANES,
+            most_queues: MAX_QUEUES,
             opened: match self.selection.filter(|subject| subject.is_in(world)) {
                 Some(Subject::Queue(queue)) => Some(queue),
                 _ => None,

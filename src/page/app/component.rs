@@ -40,7 +40,7 @@ use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus::{self, FocusKeeper};
 use crate::ui::storage::PageWarning;
 use crate::ui::workbench::splitter;
-use crate::ui::workbench::MAX_LANES;
+use crate::ui::workbench::MAX_QUEUES;
 
 /// Stage size in the reference window, used until the stage is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
@@ -382,7 +382,7 @@ impl Root {
         let (revision, comparison) = (self.frame.revision + 1, self.comparison.as_mut());
         self.frame = frame(&self.play, &self.state, self.settings, revision, comparison);
         self.play.note_caption();
-        self.schedule.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
+        self.schedule.keep_steady(self.frame.stage.queues.len() > MAX_QUEUES);
         self.schedule.set_travelling(self.play.stage_ms().is_some());
         if !self.course.is_open && !self.play.is_playground() {
             self.record_progress();

@@ -2,7 +2,7 @@
 //! records of a queue.
 
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage::{LaneView, StageView};
+use lockstep_view::stage::{QueueView, StageView};
 
 /// An arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,35 +30,35 @@ impl Arrow {
     }
 }
 
-/// Returns the selection after an arrow key. Without a selection in a lane, returns the first
+/// Returns the selection after an arrow key. Without a selection in a queue, returns the first
 /// queue.
 pub(crate) fn moved(view: &StageView, selection: Option<Subject>, arrow: Arrow) -> Option<Subject> {
-    let lanes = &view.lanes;
-    let queue = |lane: Option<&LaneView>| lane.map(|lane| Subject::Queue(lane.queue));
-    let Some((lane, slot)) = place(view, selection) else { return queue(lanes.first()) };
+    let queues = &view.queues;
+    let queue = |row: Option<&QueueView>| row.map(|row| Subject::Queue(row.queue));
+    let Some((row, slot)) = place(view, selection) else { return queue(queues.first()) };
     match arrow {
-        Arrow::Up => queue(lanes.get(lane.checked_sub(1)?)),
-        Arrow::Down => queue(lanes.get(lane + 1)),
-        Arrow::Left if slot == Some(0) => queue(lanes.get(lane)),
+        Arrow::Up => queue(queues.get(row.checked_sub(1)?)),
+        Arrow::Down => queue(queues.get(row + 1)),
+        Arrow::Left if slot == Some(0) => queue(queues.get(row)),
         Arrow::Left | Arrow::Right => {
-            let slots = &lanes.get(lane)?.slots;
+            let slots = &queues.get(row)?.slots;
             let next = match (slot, arrow) {
                 (Some(slot), Arrow::Left) => slot.checked_sub(1)?,
                 (Some(slot), _) => slot + 1,
                 // From the queue itself, go to the first unconsumed record.
-                (None, _) => slots.iter().position(|s| s.offset >= lanes[lane].next).unwrap_or(0),
+                (None, _) => slots.iter().position(|s| s.offset >= queues[row].next).unwrap_or(0),
             };
             slots.get(next).map(|slot| Subject::Message(slot.name.msg))
         }
     }
 }
 
-/// Returns the lane index of a selection and, for a message, its slot index.
+/// Returns the queue index of a selection and, for a message, its slot index.
 fn place(view: &StageView, selection: Option<Subject>) -> Option<(usize, Option<usize>)> {
-    view.lanes.iter().enumerate().find_map(|(i, lane)| match selection? {
-        Subject::Queue(queue) | Subject::Lock(queue) => (lane.queue == queue).then_some((i, None)),
+    view.queues.iter().enumerate().find_map(|(i, row)| match selection? {
+        Subject::Queue(queue) | Subject::Lock(queue) => (row.queue == queue).then_some((i, None)),
         Subject::Message(msg) => {
-            let slot = lane.slots.iter().position(|slot| slot.name.msg == msg)?;
+            let slot = row.slots.iter().position(|slot| slot.name.msg == msg)?;
             Some((i, Some(slot)))
         }
         _ => None,
@@ -93,7 +93,7 @@ run until 9s
             journal,
             columns: &|_| 10,
             clock_ms: session.world().now_ms(),
-            most_lanes: usize::MAX,
+            most_queues: usize::MAX,
             opened: None,
             history: &history,
         };
@@ -103,11 +103,11 @@ run until 9s
     #[test]
     fn arrows_walk_through_queues_and_records_and_back() {
         let view = view();
-        let q = |i: usize| Some(Subject::Queue(view.lanes[i].queue));
+        let q = |i: usize| Some(Subject::Queue(view.queues[i].queue));
         let full = view
-            .lanes
+            .queues
             .iter()
-            .position(|lane| lane.slots.len() > 1)
+            .position(|queue| queue.slots.len() > 1)
             .expect("A1 and A2 are in one queue");
         assert_eq!(moved(&view, None, Arrow::Down), q(0));
         assert_eq!(moved(&view, q(0), Arrow::Down), q(1));

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::pop::ActKind;
-use lockstep_view::stage::{ConsumerKind, GroupView, HoldState, LaneView, StallCause};
+use lockstep_view::stage::{ConsumerKind, GroupView, HoldState, QueueView, StallCause};
 
 use crate::i18n::Locale;
 
@@ -162,8 +162,8 @@ impl StageText {
     }
 
     /// Returns the label of a read-only or write-only queue.
-    pub(crate) fn limits(self, lane: &LaneView) -> Option<&'static str> {
-        match (lane.readable, lane.writable) {
+    pub(crate) fn limits(self, queue: &QueueView) -> Option<&'static str> {
+        match (queue.readable, queue.writable) {
             (true, false) => Some(self.read_only()),
             (false, true) => Some(self.write_only()),
             (false, false) => Some(crate::i18n::focus_view::SceneText(self.0).not_in_route()),
@@ -171,12 +171,12 @@ impl StageText {
         }
     }
 
-    /// Returns the name of a lane.
-    pub(crate) fn lane(self, lane: &LaneView) -> &str {
-        if lane.retry {
+    /// Returns the name of a queue.
+    pub(crate) fn queue(self, queue: &QueueView) -> &str {
+        if queue.retry {
             self.retry_queue()
         } else {
-            &lane.name
+            &queue.name
         }
     }
 

@@ -16,7 +16,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, Ms};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::history::History;
-use lockstep_view::stage::{LaneView, StageView};
+use lockstep_view::stage::{QueueView, StageView};
 use lockstep_view::timeline::Timeline;
 
 /// At a higher speed, a sign would outlast the state that it explains.
@@ -74,16 +74,16 @@ impl RunData {
         }
     }
 
-    /// Returns the lag and the ongoing stall of a lane of `stage`, in the state that the stage shows.
+    /// Returns the lag and the ongoing stall of a queue of `stage`, in the state that the stage shows.
     pub(crate) fn progress(
         &self,
         stage: &StageView,
-        lane: &LaneView,
+        queue: &QueueView,
         now_ms: Ms,
     ) -> (i64, Option<QueueStall>) {
-        let Some(group) = &stage.group else { return (lane.lag(), None) };
+        let Some(group) = &stage.group else { return (queue.lag(), None) };
         let history =
-            self.processed.queue(self.shown_world(), GroupId(group.index as u16), lane.queue);
+            self.processed.queue(self.shown_world(), GroupId(group.index as u16), queue.queue);
         (history.lag().into(), history.stall(self.stage_ms().unwrap_or(now_ms)))
     }
 

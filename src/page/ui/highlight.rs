@@ -1,4 +1,4 @@
-//! Highlighting of stage and timeline elements (lanes, locks, consumers, threads, delay levels,
+//! Highlighting of stage and timeline elements (queues, locks, consumers, threads, delay levels,
 //! producers, rows and bands) related to the hovered or focused item.
 //!
 //! Each subject gets a generated CSS rule, so hovering does not re-render the stage.

@@ -215,7 +215,7 @@ fn card_key(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<ActionTarget> {
         ("s" | "S", Some(subject @ Subject::Producer(_))) | ("f" | "F", Some(subject)) => subject,
         ("s" | "S", _) => Subject::Producer(frame.stage.producers.first()?.id),
         ("f" | "F", None) => {
-            return Some(ActionTarget::Broker(frame.stage.lanes.first()?.queue.broker))
+            return Some(ActionTarget::Broker(frame.stage.queues.first()?.queue.broker))
         }
         _ => return None,
     };

@@ -53,8 +53,8 @@ pub(crate) fn subject(frame: &Frame, text: &str) -> Option<Subject> {
             let token = stage.tokens.iter().find(|token| &*token.name.label == piece);
             return token.map(|token| Subject::Message(token.name.msg));
         }
-        let lane = stage.lanes.iter().find(|lane| !lane.retry && &*lane.name == piece);
-        let queue = lane.map(|lane| Subject::Queue(lane.queue));
+        let row = stage.queues.iter().find(|row| !row.retry && &*row.name == piece);
+        let queue = row.map(|row| Subject::Queue(row.queue));
         queue
             .or_else(|| names.client(piece).map(Subject::Client))
             .or_else(|| names.producer(piece).map(Subject::Producer))

@@ -80,8 +80,8 @@ pub(super) fn stalls(
         // Only a stall that goes on belongs to a broadcasting group as a whole.
         if consumer.is_some() || !names.group_broadcasts(group) {
             stalls.extend(ended(reader, queues).filter(|stall| is_judged(&stall.queue)));
-            let lanes = queues.lanes.iter().filter(|(queue, _)| is_judged(queue));
-            longest_ms = lanes.map(|(_, lane)| lane.longest_wait_ms).fold(0, Ms::max);
+            let states = queues.states.iter().filter(|(queue, _)| is_judged(queue));
+            longest_ms = states.map(|(_, state)| state.longest_wait_ms).fold(0, Ms::max);
         }
         if consumer.is_none() {
             for stall in
@@ -100,8 +100,8 @@ pub(super) fn stalls(
 }
 
 fn ended((group, consumer): Reader, queues: &Queues) -> impl Iterator<Item = Stall> + '_ {
-    queues.lanes.iter().flat_map(move |(&queue, lane)| {
-        lane.ended.iter().filter(|one| one.is_unexpected_wait).map(move |one| Stall {
+    queues.states.iter().flat_map(move |(&queue, state)| {
+        state.ended.iter().filter(|one| one.is_unexpected_wait).map(move |one| Stall {
             group,
             consumer,
             queue,
@@ -122,8 +122,8 @@ fn ongoing(observer: &Observer<'_>, group: GroupId, queues: &Queues) -> Vec<Stal
     let until_ms = observer.until_ms;
     let is_over = |msg| message::reason(&observer.run, msg, Some(group)).is_over();
     let mut stalls = Vec::new();
-    for (&queue, lane) in &queues.lanes {
-        if let Some((msg, from_ms)) = lane.waiting().find(|(msg, _)| !is_over(*msg)) {
+    for (&queue, state) in &queues.states {
+        if let Some((msg, from_ms)) = state.waiting().find(|(msg, _)| !is_over(*msg)) {
             let from_ms = from_ms.max(active_ms);
             stalls.push(Stall { group, consumer: None, queue, msg, from_ms, until_ms, end: None });
         }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lockstep_sim::base::ids::{GroupId, MsgId};
-use lockstep_sim::nodes::consumer::grpc::LaneState;
+use lockstep_sim::nodes::consumer::grpc::SequenceState;
 use lockstep_sim::nodes::consumer::status::Status;
 
 use super::{
@@ -102,9 +102,9 @@ pub(crate) fn is_retrying(observer: &Observer<'_>, group: GroupId) -> bool {
     let consumers = observer.run.world.clients.iter().filter_map(|process| process.grpc());
     let live =
         consumers.filter(|one| one.group == group && !matches!(one.status, Status::Ended(_)));
-    live.flat_map(|one| one.lanes.iter()).any(|lane| match lane.state {
-        LaneState::BackOff { .. } => true,
-        _ => lane.attempt > 1,
+    live.flat_map(|one| one.sequences.iter()).any(|sequence| match sequence.state {
+        SequenceState::BackOff { .. } => true,
+        _ => sequence.attempt > 1,
     })
 }
 

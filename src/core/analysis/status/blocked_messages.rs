@@ -110,9 +110,9 @@ fn queues_behind(
     own: (MessageQueue, i64),
 ) -> BTreeMap<MessageQueue, i64> {
     let mut begins = BTreeMap::from([own]);
-    let lanes =
-        ownership::processes(run.world, group).filter_map(Process::grpc).flat_map(|c| &c.lanes);
-    let held_up = lanes.filter(|l| l.messages.front().is_some_and(|d| d.handle.msg == cause));
+    let sequences =
+        ownership::processes(run.world, group).filter_map(Process::grpc).flat_map(|c| &c.sequences);
+    let held_up = sequences.filter(|l| l.messages.front().is_some_and(|d| d.handle.msg == cause));
     for handle in held_up.flat_map(|l| &l.messages).map(|d| d.handle) {
         let begin = begins.entry(handle.queue).or_insert(handle.offset);
         *begin = (*begin).min(handle.offset);

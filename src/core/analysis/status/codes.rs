@@ -67,7 +67,7 @@ codes!(Rule {
     QueueMutex "QueueMutex", OneThread "OneThread", OneAtATime "OneAtATime",
     AutoCommit "AutoCommit", Suspend "Suspend", GroupSuspend "GroupSuspend", SendBack "SendBack",
     AnyOrder "AnyOrder", Invisible "Invisible", OrderedPop "OrderedPop", GroupPop "GroupPop",
-    FifoLane "FifoLane", RetryPolicy "RetryPolicy", Acknowledge "Acknowledge", Revive "Revive",
+    FifoSequence "FifoLane", RetryPolicy "RetryPolicy", Acknowledge "Acknowledge", Revive "Revive",
     SimpleAsks "SimpleAsks", SimpleLoop "SimpleLoop", Assignment "Assignment", Routing "Routing",
     SerialSends "SerialSends", Refusal "Refusal",
 });

@@ -175,8 +175,8 @@ pub(crate) fn holding(
         }
         Process::Grpc(client) => {
             let calls = client.calls.iter().map(|c| &c.delivery);
-            let lanes = client.lanes.iter().flat_map(|lane| &lane.messages);
-            calls.chain(lanes).chain(&client.held).any(|d| is_handle(&d.handle))
+            let sequences = client.sequences.iter().flat_map(|sequence| &sequence.messages);
+            calls.chain(sequences).chain(&client.held).any(|d| is_handle(&d.handle))
         }
     })
 }
@@ -194,9 +194,10 @@ pub(crate) fn lowest_held_offset(
         }
         Process::Grpc(client) => {
             let calls = client.calls.iter().map(|c| c.delivery.handle);
-            let lanes = client.lanes.iter().flat_map(|l| l.messages.iter().map(|d| d.handle));
+            let sequences =
+                client.sequences.iter().flat_map(|l| l.messages.iter().map(|d| d.handle));
             let held = client.held.iter().map(|d| d.handle);
-            let all = calls.chain(lanes).chain(held).filter(|h| h.queue == queue);
+            let all = calls.chain(sequences).chain(held).filter(|h| h.queue == queue);
             all.map(|h| h.offset).min()
         }
     };

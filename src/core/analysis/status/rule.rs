@@ -216,7 +216,7 @@ rules! {
     /// In the `documents` model, an unfinished message blocks only its message group.
     GroupPop: "Lockstep, model documents" ["TIMER_TICK_MS" Ms];
     /// A push consumer of an ordered consumer group processes a received batch serially.
-    FifoLane: "clients FifoConsumeService" ["consumptionThreadCount" Count];
+    FifoSequence: "clients FifoConsumeService" ["consumptionThreadCount" Count];
     /// A push consumer retries a failed message according to its group's retry policy.
     RetryPolicy: "clients ProcessQueueImpl.eraseFifoMessage" ["retryMaxTimes" Count];
     /// A message is finished when its acknowledgement has arrived.

@@ -157,7 +157,7 @@ pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) ->
         Reason::Suspended { .. } => suspend_rule(run),
         Reason::SendingBack { .. } => attempts_of_group(run, group),
         Reason::LocalRetry { .. } => Rule::SendBack,
-        Reason::Behind { client, .. } if pop => at_consumer(run, *client, Rule::FifoLane),
+        Reason::Behind { client, .. } if pop => at_consumer(run, *client, Rule::FifoSequence),
         Reason::Behind { doing, .. } => match doing {
             Doing::Suspended { .. } => suspend_rule(run),
             Doing::LockMissing { .. } => Rule::ClientLock,

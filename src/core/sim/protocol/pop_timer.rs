@@ -42,8 +42,8 @@ pub enum GrpcTimer {
     AskAgain,
     /// A receive is sent, by the number of its loop.
     Receive(u32),
-    /// A lane continues after its back-off.
-    Lane(u32),
+    /// A sequence continues after its back-off.
+    Sequence(u32),
     /// A graceful shutdown checks whether it can proceed.
     Close,
     /// A listener call begins.
@@ -58,7 +58,7 @@ impl GrpcTimer {
         match self {
             Self::Assignments | Self::Settings | Self::Reconnect | Self::AskAgain => 0,
             Self::Receive(_) => 3,
-            Self::Lane(_) => 4,
+            Self::Sequence(_) => 4,
             Self::Heartbeat => 6,
             Self::Close => 8,
             Self::ListenerStart(_) | Self::ListenerEnd(_) => 9,

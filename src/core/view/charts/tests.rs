@@ -107,7 +107,7 @@ fn a_long_run_has_few_points_and_loses_nothing() {
 }
 
 #[test]
-fn the_lag_is_the_lag_of_the_lane() {
+fn the_lag_is_the_lag_of_the_queue() {
     for listener in ["orderly", "concurrent"] {
         let text = POISON.replace("orderly", listener);
         for at_ms in [3_050, 3_300, 4_000, 5_000, 7_500, 15_000, 40_000] {
@@ -119,16 +119,16 @@ fn the_lag_is_the_lag_of_the_lane() {
                 journal: session.journal(),
                 columns: &|_| 8,
                 clock_ms: session.world().now_ms(),
-                most_lanes: usize::MAX,
+                most_queues: usize::MAX,
                 opened: None,
                 history: &history,
             };
             let stage = crate::stage::project(session.world(), &options);
             let now = view(&session, &charts, at_ms);
             for lag in &now.lag {
-                let lane = stage.lanes.iter().find(|lane| lane.queue == lag.queue);
-                let lane = lane.expect("each queue is a lane");
-                assert_eq!(lag.now, lane.lag(), "{listener} {} at {at_ms}", lag.name);
+                let queue = stage.queues.iter().find(|queue| queue.queue == lag.queue);
+                let queue = queue.expect("each queue is drawn");
+                assert_eq!(lag.now, queue.lag(), "{listener} {} at {at_ms}", lag.name);
             }
         }
     }

@@ -7,7 +7,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
 
 use super::project::Scene;
-use super::{ConsumerKind, ConsumerState, ConsumerView, Idle, LaneView, RowState, RowView};
+use super::{ConsumerKind, ConsumerState, ConsumerView, Idle, QueueView, RowState, RowView};
 
 /// Returns the activity of each of the group's consumers on a queue. A terminated process has a row
 /// only while one of its listener calls is still running.
@@ -99,25 +99,25 @@ fn suspend_ms(scene: &Scene<'_>, client: &Client) -> Ms {
 }
 
 /// Returns the consumers that are running, are hung, or still have a row.
-pub(super) fn consumers(scene: &Scene<'_>, lanes: &[LaneView]) -> Vec<ConsumerView> {
+pub(super) fn consumers(scene: &Scene<'_>, queues: &[QueueView]) -> Vec<ConsumerView> {
     let of_group = |process: &&Process| Some(process.group()) == scene.group;
     let view = |process: &Process| match process {
-        Process::Classic(client) => classic(scene, client, lanes),
+        Process::Classic(client) => classic(scene, client, queues),
         Process::Grpc(client) => super::holds::consumer(scene, client),
     };
     scene.world.clients.iter().filter(of_group).filter_map(view).collect()
 }
 
-fn classic(scene: &Scene<'_>, client: &Client, lanes: &[LaneView]) -> Option<ConsumerView> {
+fn classic(scene: &Scene<'_>, client: &Client, queues: &[QueueView]) -> Option<ConsumerView> {
     let state = match client.status {
         Status::Running | Status::Stopping { .. } => ConsumerState::Running,
         Status::Hanging => ConsumerState::Hanging,
         Status::Ended(_) => ConsumerState::Gone,
     };
-    let has_row = |lane: &LaneView| lane.rows.iter().any(|row| row.client == client.id);
-    let lanes: Vec<usize> =
-        lanes.iter().enumerate().filter(|(_, lane)| has_row(lane)).map(|(i, _)| i).collect();
-    if state == ConsumerState::Gone && lanes.is_empty() {
+    let has_row = |queue: &QueueView| queue.rows.iter().any(|row| row.client == client.id);
+    let queues: Vec<usize> =
+        queues.iter().enumerate().filter(|(_, queue)| has_row(queue)).map(|(i, _)| i).collect();
+    if state == ConsumerState::Gone && queues.is_empty() {
         return None;
     }
     let orderly = client.listener == ListenerKind::Orderly;
@@ -129,7 +129,7 @@ fn classic(scene: &Scene<'_>, client: &Client, lanes: &[LaneView]) -> Option<Con
             .then_some(client.renew_at_ms),
         trusts_ms: trusts_ms(scene, client).filter(|_| orderly),
         cut: scene.world.brokers.iter().any(|broker| is_cut(scene, client, broker.id)),
-        lanes,
+        queues,
         kind: ConsumerKind::Classic,
         holds: Vec::new(),
         rows: 0,

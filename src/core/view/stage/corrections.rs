@@ -1,30 +1,30 @@
 //! Corrections of the states that offsets, locks and receipt handles alone would suggest, so that a
-//! lane shows what the application has experienced.
+//! queue shows what the application has experienced.
 
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::nodes::consumer::status::Status;
 
 use super::project::Scene;
-use super::{ConsumerState, ConsumerView, LaneView, SlotState, SlotView, StallCause};
+use super::{ConsumerState, ConsumerView, QueueView, SlotState, SlotView, StallCause};
 
-/// Corrects the states of a lane's slots.
-pub(super) fn correct_slots(scene: &Scene<'_>, lane: &mut LaneView) {
+/// Corrects the states of a queue's slots.
+pub(super) fn correct_slots(scene: &Scene<'_>, queue: &mut QueueView) {
     let Some(group) = scene.group else { return };
-    for index in 0..lane.slots.len() {
-        lane.slots[index].state = slot_state(scene, group, lane, &lane.slots[index]);
+    for index in 0..queue.slots.len() {
+        queue.slots[index].state = slot_state(scene, group, queue, &queue.slots[index]);
     }
 }
 
-fn slot_state(scene: &Scene<'_>, group: GroupId, lane: &LaneView, slot: &SlotView) -> SlotState {
+fn slot_state(scene: &Scene<'_>, group: GroupId, queue: &QueueView, slot: &SlotView) -> SlotState {
     let (world, history) = (scene.world, scene.options.history);
-    let has_failed = || history.has_failed(group, lane.queue, slot.offset, world.event());
+    let has_failed = || history.has_failed(group, queue.queue, slot.offset, world.event());
     let is_dead = || history.is_dead(group, slot.name.msg, world.now_ms());
     match slot.state {
         // The offset also passes a message that was sent back for a retry.
         SlotState::Done if has_failed() => SlotState::Passed,
         // A consumer keeps the expired handle of a message that became a dead letter.
-        SlotState::Away if slot.offset < lane.next && is_dead() => SlotState::Dead,
-        SlotState::Ready | SlotState::Done if is_pulled_past(scene, group, lane, slot.offset) => {
+        SlotState::Away if slot.offset < queue.next && is_dead() => SlotState::Dead,
+        SlotState::Ready | SlotState::Done if is_pulled_past(scene, group, queue, slot.offset) => {
             SlotState::Passed
         }
         state => state,
@@ -33,12 +33,12 @@ fn slot_state(scene: &Scene<'_>, group: GroupId, lane: &LaneView, slot: &SlotVie
 
 /// Whether the queue's consumers have pulled past a record without receiving it, because of a tag
 /// filter or a later starting offset.
-fn is_pulled_past(scene: &Scene<'_>, group: GroupId, lane: &LaneView, offset: i64) -> bool {
-    if scene.options.history.was_delivered(group, (lane.queue, offset), scene.world.now_ms()) {
+fn is_pulled_past(scene: &Scene<'_>, group: GroupId, queue: &QueueView, offset: i64) -> bool {
+    if scene.options.history.was_delivered(group, (queue.queue, offset), scene.world.now_ms()) {
         return false;
     }
     let running = scene.clients().filter(|client| !matches!(client.status, Status::Ended(_)));
-    let caches = running.filter_map(|client| client.queues.get(&lane.queue));
+    let caches = running.filter_map(|client| client.queues.get(&queue.queue));
     let mut caches = caches.filter(|cache| !cache.dropped).peekable();
     caches.peek().is_some()
         && caches.all(|cache| {
@@ -48,7 +48,7 @@ fn is_pulled_past(scene: &Scene<'_>, group: GroupId, lane: &LaneView, offset: i6
 }
 
 /// Removes the stall of each queue that has not started yet or is in normal use.
-pub(super) fn correct_stalls(scene: &Scene<'_>, lanes: &mut [LaneView], all: &[ConsumerView]) {
+pub(super) fn correct_stalls(scene: &Scene<'_>, queues: &mut [QueueView], all: &[ConsumerView]) {
     let is_stalled = |cause: &StallCause| match (cause, scene.group) {
         (StallCause::NoOwner, Some(group)) => {
             scene.options.history.has_started(group, scene.world.event())
@@ -60,9 +60,9 @@ pub(super) fn correct_stalls(scene: &Scene<'_>, lanes: &mut [LaneView], all: &[C
         }
         _ => true,
     };
-    for lane in lanes {
-        if lane.stands.take_if(|cause| !is_stalled(cause)).is_some() {
-            lane.since_ms = None;
+    for queue in queues {
+        if queue.stands.take_if(|cause| !is_stalled(cause)).is_some() {
+            queue.since_ms = None;
         }
     }
 }

@@ -10,14 +10,15 @@ impl StageView {
     pub fn without_departures(mut self, legs: &[Leg]) -> Self {
         let shown = self.group.as_ref().map(|group| group.index);
         for leg in legs.iter().filter(|leg| leg.group.is_none_or(|g| Some(g.index()) == shown)) {
-            let lanes = &self.lanes;
+            let queues = &self.queues;
             let leaves = |at: TokenLocation| match (leg.from, at) {
                 (Station::Routing(_), TokenLocation::Wire { .. })
                 | (Station::Half(_), TokenLocation::Half { .. })
                 | (Station::Delay(_), TokenLocation::Shelf { .. }) => true,
-                (Station::Queue { queue, offset }, TokenLocation::Slot { lane, offset: own }) => {
-                    lanes[lane].queue == queue && own == offset
-                }
+                (
+                    Station::Queue { queue, offset },
+                    TokenLocation::Slot { queue: row, offset: own },
+                ) => queues[row].queue == queue && own == offset,
                 (
                     Station::Consumer { client, .. },
                     TokenLocation::Row { client: own, .. }
@@ -27,8 +28,8 @@ impl StageView {
             };
             let found = self.tokens.iter().position(|t| t.name.msg == leg.msg && leaves(t.place));
             let Some(token) = found.map(|index| self.tokens.remove(index)) else { continue };
-            if let TokenLocation::Slot { lane, offset } = token.place {
-                let slots = self.lanes[lane].slots.iter_mut();
+            if let TokenLocation::Slot { queue: row, offset } = token.place {
+                let slots = self.queues[row].slots.iter_mut();
                 slots.filter(|slot| slot.offset == offset).for_each(|s| s.state = SlotState::Away);
             }
         }

@@ -1,5 +1,5 @@
 //! Summary of the consumer groups that are not selected: their members and in-flight messages. On
-//! the lanes these groups appear only as offset markers.
+//! the queues these groups appear only as offset markers.
 
 use std::rc::Rc;
 

@@ -1,9 +1,9 @@
 //! Projection of gRPC consumers and their holds: messages that are received but not finished. POP
-//! has no queue ownership, so these consumers have their own entries instead of rows on the lanes.
+//! has no queue ownership, so these consumers have their own entries instead of rows on the queues.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, Party};
-use lockstep_sim::nodes::consumer::grpc::{GrpcClient, Lane, LaneState};
+use lockstep_sim::nodes::consumer::grpc::{GrpcClient, Sequence, SequenceState};
 use lockstep_sim::nodes::proxy::TrackKey;
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, SimpleMode};
 use lockstep_sim::protocol::pop_packet::{Act, Delivery, Handle, PopRequest};
@@ -47,8 +47,8 @@ pub struct HeldView {
     pub queue: MessageQueue,
     /// Queue offset.
     pub offset: i64,
-    /// Index of the queue's lane in [`super::StageView::lanes`].
-    pub lane: Option<usize>,
+    /// Index of the queue in [`super::StageView::queues`].
+    pub queue_index: Option<usize>,
     /// Delivery time.
     pub from_ms: Ms,
     /// End of the invisible time, when its receipt handle expires.
@@ -106,7 +106,7 @@ pub(super) fn consumer(scene: &Scene<'_>, client: &GrpcClient) -> Option<Consume
         Status::Ended(_) => return None,
     };
     let holds = holds(scene, client);
-    let cached = client.lanes.iter().map(|lane| lane.messages.len()).sum::<usize>();
+    let cached = client.sequences.iter().map(|sequence| sequence.messages.len()).sum::<usize>();
     let queues = scene.queues.iter().filter(|queue| queue.topic == scene.topic).count();
     let (kind, rows) = match client.kind {
         GrpcKind::Push if client.fifo == Some(false) => (ConsumerKind::Push, CONCURRENT_ROWS),
@@ -123,7 +123,7 @@ pub(super) fn consumer(scene: &Scene<'_>, client: &GrpcClient) -> Option<Consume
         renews_ms: None,
         trusts_ms: None,
         cut: scene.world.shared.net.is_cut(Party::Client(client.id), Party::Proxy(client.proxy)),
-        lanes: Vec::new(),
+        queues: Vec::new(),
         kind,
         holds,
         rows: rows.max(1),
@@ -153,19 +153,19 @@ fn polls(scene: &Scene<'_>, client: &GrpcClient) -> (u32, Ms) {
     own.fold((0, Ms::MAX), |(count, first), until_ms| (count + 1, first.min(until_ms)))
 }
 
-/// Returns a consumer's holds, sorted by source lane.
+/// Returns a consumer's holds, sorted by source queue.
 pub(super) fn holds(scene: &Scene<'_>, client: &GrpcClient) -> Vec<HoldView> {
     let held = |delivery: &Delivery| held_view(scene, client, delivery);
     let more = |all: usize| all.saturating_sub(SHOWN_OF_HOLD) as u32;
-    let hold = |lane: &Lane| HoldView {
-        messages: lane.messages.iter().take(SHOWN_OF_HOLD).map(held).collect(),
-        more: more(lane.messages.len()),
-        attempt: lane.attempt,
-        state: state(client, lane),
+    let hold = |sequence: &Sequence| HoldView {
+        messages: sequence.messages.iter().take(SHOWN_OF_HOLD).map(held).collect(),
+        more: more(sequence.messages.len()),
+        attempt: sequence.attempt,
+        state: state(client, sequence),
     };
-    let mut holds: Vec<HoldView> = client.lanes.iter().take(SHOWN_HOLDS).map(hold).collect();
+    let mut holds: Vec<HoldView> = client.sequences.iter().take(SHOWN_HOLDS).map(hold).collect();
     holds.order_by_key(|hold| {
-        hold.messages.first().map(|m| (m.lane.unwrap_or(usize::MAX), m.queue))
+        hold.messages.first().map(|m| (m.queue_index.unwrap_or(usize::MAX), m.queue))
     });
     if !client.held.is_empty() {
         holds.push(HoldView {
@@ -184,7 +184,7 @@ fn held_view(scene: &Scene<'_>, client: &GrpcClient, delivery: &Delivery) -> Hel
         name: scene.name(handle.msg),
         queue: handle.queue,
         offset: handle.offset,
-        lane: scene.lane(handle.queue),
+        queue_index: scene.queue_index(handle.queue),
         from_ms: handle.pop_ms,
         until_ms: handle.visible_ms(),
     }
@@ -197,33 +197,34 @@ fn current(scene: &Scene<'_>, client: &GrpcClient, handle: Handle) -> Handle {
     tracked.map_or(handle, |tracked| tracked.handle)
 }
 
-/// Returns the back-off delay before the next attempt of a client's processing lane.
-pub(super) fn backoff_ms(client: &GrpcClient, lane: &Lane) -> Ms {
+/// Returns the back-off delay before the next attempt of a client's processing sequence.
+pub(super) fn backoff_ms(client: &GrpcClient, sequence: &Sequence) -> Ms {
     let settings = client.settings.as_ref();
-    let before = lane.attempt.saturating_sub(1).max(1);
+    let before = sequence.attempt.saturating_sub(1).max(1);
     settings.map_or(0, |settings| settings.backoff.policy().next_attempt_delay_ms(before))
 }
 
-fn state(client: &GrpcClient, lane: &Lane) -> HoldState {
+fn state(client: &GrpcClient, sequence: &Sequence) -> HoldState {
     let kind = |act: Act| match act {
         Act::Ack => ActKind::Ack,
         Act::Change(_) => ActKind::Change,
         Act::Dead => ActKind::DeadLetter,
     };
-    match lane.state {
-        LaneState::Ready => HoldState::NoThread,
-        LaneState::Calling => {
-            let call = client.calls.iter().find(|call| call.lane == lane.number && call.running);
+    match sequence.state {
+        SequenceState::Ready => HoldState::NoThread,
+        SequenceState::Calling => {
+            let call =
+                client.calls.iter().find(|call| call.sequence == sequence.number && call.running);
             call.map_or(HoldState::NoThread, |call| HoldState::Handling {
                 from_ms: call.since_ms,
                 until_ms: call.until_ms,
             })
         }
-        LaneState::BackOff { until_ms } => {
-            HoldState::BackOff { from_ms: until_ms - backoff_ms(client, lane), until_ms }
+        SequenceState::BackOff { until_ms } => {
+            HoldState::BackOff { from_ms: until_ms - backoff_ms(client, sequence), until_ms }
         }
-        LaneState::Acting { act } => HoldState::Acting(kind(act)),
-        LaneState::ActAgain { act, at_ms } => HoldState::ActAgain { act: kind(act), at_ms },
+        SequenceState::Acting { act } => HoldState::Acting(kind(act)),
+        SequenceState::ActAgain { act, at_ms } => HoldState::ActAgain { act: kind(act), at_ms },
     }
 }
 

@@ -1,7 +1,7 @@
 //! View model of the stage, the page's main diagram: producers, routing, queues, locks, consumers,
 //! delayed messages and dead letters, for one consumer group at one point in time.
 //!
-//! A *lane* is a queue drawn with one *slot* per message; a *strip* is its compact form, used when
+//! A queue is drawn with one *slot* per message; a *strip* is its compact form, used when
 //! there are many queues. A *port* is the routing node of a message group, and a *token* is the
 //! marker of a message. The *shelf* shows the delay levels and the *tray* the dead-letter queue.
 
@@ -10,11 +10,11 @@ mod corrections;
 mod departure;
 mod groups;
 mod holds;
-mod lane;
-mod lanes;
 mod pop;
 mod producers;
 mod project;
+mod queue;
+mod queues;
 mod row;
 mod shelf;
 #[cfg(test)]
@@ -25,13 +25,13 @@ use std::rc::Rc;
 
 pub use groups::{MemberView, OtherGroupView};
 pub use holds::{ConsumerKind, HeldView, HoldState, HoldView};
-pub use lane::{LaneView, LockView, SlotState, SlotView, StallCause};
 use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId, ProducerId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::SendMode;
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::runtime::names::Names;
 pub use project::{project, Options};
+pub use queue::{LockView, QueueView, SlotState, SlotView, StallCause};
 pub use row::{ConsumerState, ConsumerView, Idle, RowState, RowView};
 pub use token::{TokenLocation, TokenState, TokenView};
 
@@ -87,7 +87,7 @@ pub struct Named {
 pub struct StageView {
     /// Simulation time.
     pub now_ms: Ms,
-    /// The topic whose queues are drawn as lanes.
+    /// The topic whose queues are drawn.
     pub topic: Option<TopicView>,
     /// The selected consumer group.
     pub group: Option<GroupView>,
@@ -97,12 +97,12 @@ pub struct StageView {
     pub producers: Vec<ProducerView>,
     /// Routing nodes of the message groups, sorted by target queue.
     pub ports: Vec<PortView>,
-    /// Brokers that have lanes, in the order of the lanes, each after its slaves.
+    /// Brokers that have queues, in the order of the queues, each after its slaves.
     pub brokers: Vec<BrokerView>,
     /// Proxies used by the topic's producers or the group's consumers.
     pub proxies: Vec<ProxyView>,
     /// Queues, in order and grouped by broker.
-    pub lanes: Vec<LaneView>,
+    pub queues: Vec<QueueView>,
     /// Consumers of the group, in the order in which they started.
     pub consumers: Vec<ConsumerView>,
     /// The other consumer groups, in the order of [`Self::groups`].
@@ -129,8 +129,8 @@ pub struct BrokerView {
     pub name: Rc<str>,
     /// Whether the broker is running.
     pub up: bool,
-    /// Index of its first lane, or its master's, in [`StageView::lanes`].
-    pub first_lane: usize,
+    /// Index of its first queue, or its master's, in [`StageView::queues`].
+    pub first_queue: usize,
 }
 
 /// A proxy.
@@ -174,7 +174,7 @@ pub struct GroupView {
     pub pop_orderly: bool,
     /// Index in [`StageView::groups`].
     pub index: usize,
-    /// Unique letter that marks the group's offset on the lanes.
+    /// Unique letter that marks the group's offset on the queues.
     pub mark: char,
 }
 
@@ -272,15 +272,15 @@ pub struct PortView {
     pub rule: Rule,
     /// Selected index among the write queues of all brokers; `None` for round robin.
     pub index: Option<u32>,
-    /// Index of the target lane in [`StageView::lanes`]; `None` for round robin.
-    pub lane: Option<usize>,
-    /// Another lane that still holds messages of the group, from before the queue count changed.
+    /// Index of the target queue in [`StageView::queues`]; `None` for round robin.
+    pub queue: Option<usize>,
+    /// Another queue that still holds messages of the group, from before the queue count changed.
     pub former: Option<usize>,
     /// Names of the producers that send through it.
     pub senders: Vec<Rc<str>>,
     /// Whether its messages go through a proxy; a 4.x client writes to the broker.
     pub proxied: bool,
-    /// Whether a message is in flight from the port to the lane.
+    /// Whether a message is in flight from the port to the queue.
     pub lit: bool,
 }
 
@@ -312,8 +312,8 @@ pub struct ShelfView {
     pub levels: Vec<LevelView>,
     /// The message that is due next, and its due time.
     pub next: Option<(Named, Ms)>,
-    /// The lane that this message is delivered to; `None` if its queue is not drawn.
-    pub lane: Option<usize>,
+    /// The queue that this message is delivered to; `None` if it is not drawn.
+    pub queue: Option<usize>,
 }
 
 /// A delay level.

@@ -1,4 +1,4 @@
-//! Lane projection for groups that consume by POP: record states, the order block and the stall
+//! Queue projection for groups that consume by POP: record states, the order block and the stall
 //! cause, derived mainly from the broker's POP state.
 
 use std::collections::BTreeMap;
@@ -8,12 +8,12 @@ use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms};
 use lockstep_sim::model::Blocking;
 use lockstep_sim::nodes::broker::pop::{Block, Flight, OrderInfo, OrderRules};
 use lockstep_sim::nodes::broker::Broker;
-use lockstep_sim::nodes::consumer::grpc::{GrpcClient, LaneState};
+use lockstep_sim::nodes::consumer::grpc::{GrpcClient, SequenceState};
 use lockstep_sim::nodes::consumer::status::Status;
 
-use super::lanes::finished_state;
 use super::project::Scene;
-use super::{LaneView, LockView, SlotState, StallCause};
+use super::queues::finished_state;
+use super::{LockView, QueueView, SlotState, StallCause};
 
 /// Context for computing the [`SlotState`] of a record under POP.
 pub(super) struct PopStates<'a> {
@@ -34,8 +34,8 @@ pub(super) struct PopStates<'a> {
 }
 
 impl<'a> PopStates<'a> {
-    /// Creates the context for a lane. Returns `None` if no group is selected.
-    pub(crate) fn new(scene: &'a Scene<'a>, view: &LaneView) -> Option<Self> {
+    /// Creates the context for a queue. Returns `None` if no group is selected.
+    pub(crate) fn new(scene: &'a Scene<'a>, view: &QueueView) -> Option<Self> {
         let (group, queue) = (scene.group?, view.queue);
         let broker: &Broker = scene.world.brokers.get(queue.broker.index())?;
         let key = (group, queue);
@@ -142,7 +142,7 @@ fn clients<'a>(scene: &'a Scene<'_>) -> impl Iterator<Item = &'a GrpcClient> + '
 
 /// Returns the offsets of a queue that a consumer holds.
 fn offsets(client: &GrpcClient, queue: MessageQueue) -> impl Iterator<Item = i64> + '_ {
-    let all = client.lanes.iter().flat_map(|lane| &lane.messages).chain(&client.held);
+    let all = client.sequences.iter().flat_map(|sequence| &sequence.messages).chain(&client.held);
     all.map(|d| d.handle).filter(move |handle| handle.queue == queue).map(|handle| handle.offset)
 }
 
@@ -209,7 +209,7 @@ pub(super) fn order_block(scene: &Scene<'_>, queue: MessageQueue) -> LockView {
 
 /// Returns the stall cause of a blocked queue, or `None` while the blocking message is in its first
 /// attempt.
-pub(super) fn stall_cause(scene: &Scene<'_>, view: &LaneView) -> Option<StallCause> {
+pub(super) fn stall_cause(scene: &Scene<'_>, view: &QueueView) -> Option<StallCause> {
     let LockView::Block { name, from_ms, until_ms } = &view.lock else { return None };
     let unacknowledged = || StallCause::Unacknowledged {
         name: name.clone(),
@@ -220,22 +220,22 @@ pub(super) fn stall_cause(scene: &Scene<'_>, view: &LaneView) -> Option<StallCau
         let of = |d: &lockstep_sim::protocol::pop_packet::Delivery| {
             d.handle.msg == name.msg && d.handle.queue == view.queue
         };
-        let lane = client.lanes.iter().find(|lane| lane.messages.iter().any(of));
-        (lane.is_some() || client.held.iter().any(of)).then_some((client, lane))
+        let sequence = client.sequences.iter().find(|sequence| sequence.messages.iter().any(of));
+        (sequence.is_some() || client.held.iter().any(of)).then_some((client, sequence))
     });
-    let Some((client, Some(lane))) = holder else { return Some(unacknowledged()) };
+    let Some((client, Some(sequence))) = holder else { return Some(unacknowledged()) };
     if client.status == Status::Hanging {
         return Some(unacknowledged());
     }
-    let head = lane.messages.front().map(|d| d.handle.msg);
-    match lane.state {
+    let head = sequence.messages.front().map(|d| d.handle.msg);
+    match sequence.state {
         // The blocking message is queued after the one being processed.
         _ if head != Some(name.msg) => None,
-        LaneState::BackOff { until_ms } => {
-            let from_ms = until_ms - super::holds::backoff_ms(client, lane);
+        SequenceState::BackOff { until_ms } => {
+            let from_ms = until_ms - super::holds::backoff_ms(client, sequence);
             Some(StallCause::BackOff { name: name.clone(), from_ms, until_ms })
         }
-        _ if lane.attempt > 1 => Some(StallCause::Retrying { name: name.clone() }),
+        _ if sequence.attempt > 1 => Some(StallCause::Retrying { name: name.clone() }),
         _ => None,
     }
 }

@@ -12,7 +12,7 @@ use lockstep_sim::runtime::names::MessageGroup;
 
 use super::project::{Scene, Tokens};
 use super::{
-    hue, LaneView, LoadView, NextSend, PortView, ProducerView, Rule, ThreadView, TokenLocation,
+    hue, LoadView, NextSend, PortView, ProducerView, QueueView, Rule, ThreadView, TokenLocation,
     TokenState,
 };
 use crate::known_queues::known_queues;
@@ -30,7 +30,7 @@ pub(super) struct Port {
     pub round_robin: bool,
 }
 
-/// Returns the ports of all message groups, sorted by lane: one for each distinct route of a group.
+/// Returns the ports of all message groups, sorted by queue: one for each distinct route of a group.
 /// They are derived from the scheduled commands, so the layout does not shift at a group's first
 /// send.
 pub(super) fn ports(scene: &Scene<'_>) -> Vec<Port> {
@@ -47,8 +47,8 @@ pub(super) fn ports(scene: &Scene<'_>) -> Vec<Port> {
             known.view.lit |= port.view.lit;
             continue;
         }
-        let lane = |port: &Port| port.view.lane.unwrap_or(usize::MAX);
-        let place = ports.partition_point(|other| lane(other) <= lane(&port));
+        let queue = |port: &Port| port.view.queue.unwrap_or(usize::MAX);
+        let place = ports.partition_point(|other| queue(other) <= queue(&port));
         ports.insert(place, port);
     }
     if ports.len() > MAX_PORTS {
@@ -147,7 +147,7 @@ fn port(scene: &Scene<'_>, letter: &str, producer: usize, round_robin: bool) -> 
         hue: group.map_or_else(|| letter_hue(letter), |id| hue(&shared.names, id)),
         rule,
         index,
-        lane: queue.and_then(|q| scene.lane(q)),
+        queue: queue.and_then(|q| scene.queue_index(q)),
         former: None,
         senders: shared
             .names
@@ -184,26 +184,26 @@ fn route(selector: Selector, series: &MessageGroup, n: u32) -> (Rule, Option<u32
     (rule, index.and_then(|index| selected(index, n)))
 }
 
-/// Converts ports to views and sets `former` where a group has unconsumed messages in another lane.
-pub(super) fn former(ports: Vec<Port>, lanes: &[LaneView], scene: &Scene<'_>) -> Vec<PortView> {
+/// Converts ports to views and sets `former` where a group has unconsumed messages in another queue.
+pub(super) fn former(ports: Vec<Port>, queues: &[QueueView], scene: &Scene<'_>) -> Vec<PortView> {
     let series = |msg: MsgId| Some(scene.world.shared.message(msg).series);
-    // A lane that another current route of the group leads to is not a former lane.
-    let routes: Vec<_> = ports.iter().map(|port| (port.view.group, port.view.lane)).collect();
-    let goes_there = |group, lane: usize| {
-        routes.contains(&(group, Some(lane))) || routes.contains(&(group, None))
+    // A queue that another current route of the group leads to is not a former queue.
+    let routes: Vec<_> = ports.iter().map(|port| (port.view.group, port.view.queue)).collect();
+    let goes_there = |group, queue: usize| {
+        routes.contains(&(group, Some(queue))) || routes.contains(&(group, None))
     };
     ports
         .into_iter()
         .map(|Port { mut view, .. }| {
-            let mut all = lanes.iter().enumerate();
-            let former = all.find(|(index, lane)| {
+            let mut all = queues.iter().enumerate();
+            let former = all.find(|(index, queue)| {
                 !goes_there(view.group, *index)
                     && view
-                        .lane
-                        .and_then(|l| lanes.get(l))
-                        .is_some_and(|own| own.queue != lane.queue && !lane.retry)
+                        .queue
+                        .and_then(|l| queues.get(l))
+                        .is_some_and(|own| own.queue != queue.queue && !queue.retry)
                     && view.group.is_some()
-                    && lane
+                    && queue
                         .slots
                         .iter()
                         .any(|slot| !slot.state.is_over() && series(slot.name.msg) == view.group)
@@ -247,13 +247,13 @@ pub(super) fn producers(
             // A gRPC client selects only an endpoint; the proxy selects the queue.
             let placed =
                 ports.iter().find(|p| own(p)).filter(|_| producer.is_grpc(&scene.world.shared));
-            let lane = match placed {
-                Some(port) => port.view.lane,
-                None => scene.lane(sending.queue),
+            let queue = match placed {
+                Some(port) => port.view.queue,
+                None => scene.queue_index(sending.queue),
             };
-            let nth = in_flight.iter().filter(|other| **other == lane).count() as u32;
-            let place = TokenLocation::Wire { port, lane, nth };
-            in_flight.push(lane);
+            let nth = in_flight.iter().filter(|other| **other == queue).count() as u32;
+            let place = TokenLocation::Wire { port, queue, nth };
+            in_flight.push(queue);
             lit.extend(port);
             tokens.add(scene, scene.name(sending.msg), place, TokenState::Initialised);
         }

@@ -16,8 +16,8 @@ use super::consumers::consumers;
 use super::corrections::correct_stalls;
 use super::groups::other_groups;
 use super::holds::{add_tokens, all_polls};
-use super::lanes::lanes;
 use super::producers::{ports, producers};
+use super::queues::queues;
 use super::shelf::{folded, halves, shelf, tray};
 use super::{
     hue, BrokerView, ConsumerView, GroupView, Named, ProxyView, StageView, TokenLocation,
@@ -29,18 +29,18 @@ use crate::history::History;
 pub struct Options<'a> {
     /// Index of the selected consumer group.
     pub group: usize,
-    /// The topic to draw as lanes; `None` for the one that the group subscribes to. If the selected
+    /// The topic to draw as queues; `None` for the one that the group subscribes to. If the selected
     /// group does not subscribe to it, the first group that does is shown, if any.
     pub topic: Option<TopicId>,
     /// All commands of the run; the scheduled ones are sorted by time.
     pub journal: &'a [(Ms, Command)],
-    /// Maps the number of lanes to the number of slots that fit in one lane.
+    /// Maps the number of queues to the number of slots that fit in one queue.
     pub columns: &'a dyn Fn(usize) -> usize,
-    /// Maximum number of lanes; with more queues, all are drawn as strips.
-    pub most_lanes: usize,
+    /// Maximum number of queues; with more queues, all are drawn as strips.
+    pub most_queues: usize,
     /// Playback time, at or after the last event. Strips end at this time.
     pub clock_ms: Ms,
-    /// The strip that is expanded to a lane.
+    /// The strip that is expanded to a queue.
     pub opened: Option<MessageQueue>,
     /// History of the run.
     pub history: &'a History,
@@ -55,11 +55,11 @@ pub fn project(world: &World, options: &Options<'_>) -> StageView {
     let mut tokens = Tokens::default();
     let ports = ports(&scene);
     let producers = producers(&scene, &ports, &mut tokens);
-    let mut lanes = lanes(&scene, &mut tokens);
-    let consumers = consumers(&scene, &lanes);
-    correct_stalls(&scene, &mut lanes, &consumers);
+    let mut queues = queues(&scene, &mut tokens);
+    let consumers = consumers(&scene, &queues);
+    correct_stalls(&scene, &mut queues, &consumers);
     add_tokens(&scene, &consumers, &mut tokens);
-    let ports = super::producers::former(ports, &lanes, &scene);
+    let ports = super::producers::former(ports, &queues, &scene);
     StageView {
         now_ms: world.now_ms(),
         topic: Some(scene.topic_view()),
@@ -75,7 +75,7 @@ pub fn project(world: &World, options: &Options<'_>) -> StageView {
         folded: folded(&scene),
         producers,
         ports,
-        lanes,
+        queues,
         consumers,
         tokens: tokens.list,
     }
@@ -91,7 +91,7 @@ pub(super) struct Scene<'a> {
     pub pop: bool,
     /// Long-polling receives of gRPC consumers pending at brokers, with their deadlines.
     pub polls: Vec<(ClientId, Ms)>,
-    /// The queues drawn as lanes, in order.
+    /// The drawn queues, in order.
     pub queues: Vec<MessageQueue>,
     /// The marks of all groups, see [`Self::mark`].
     marks: Vec<char>,
@@ -124,13 +124,13 @@ impl<'a> Scene<'a> {
         let marks = marks(names.groups.iter().map(|group| group.name.as_str()));
         let mut scene =
             Self { world, options, topic, group, pop, polls, queues: Vec::new(), marks };
-        scene.queues = scene.lane_queues();
+        scene.queues = scene.queue_queues();
         Some(scene)
     }
 
     /// Returns the topic's queues that are in the route or have received messages, and the group's
     /// used retry queues, grouped by broker.
-    fn lane_queues(&self) -> Vec<MessageQueue> {
+    fn queue_queues(&self) -> Vec<MessageQueue> {
         let names = &self.world.shared.names;
         let used = |queue: &MessageQueue| {
             self.world.brokers[queue.broker.index()].store.range(*queue).1 > 0
@@ -153,8 +153,8 @@ impl<'a> Scene<'a> {
         all
     }
 
-    /// Returns the lane index of a queue.
-    pub(crate) fn lane(&self, queue: MessageQueue) -> Option<usize> {
+    /// Returns the index of a queue among the drawn ones.
+    pub(crate) fn queue_index(&self, queue: MessageQueue) -> Option<usize> {
         self.queues.iter().position(|q| *q == queue)
     }
 
@@ -176,7 +176,7 @@ impl<'a> Scene<'a> {
         classic.filter(move |client| client.group == group)
     }
 
-    /// Returns a group's mark on the lanes: the first letter of its name that no earlier group
+    /// Returns a group's mark on the queues: the first letter of its name that no earlier group
     /// uses.
     pub(crate) fn mark(&self, group: GroupId) -> char {
         self.marks.get(group.index()).copied().unwrap_or('?')
@@ -208,9 +208,9 @@ impl<'a> Scene<'a> {
     fn brokers(&self) -> Vec<BrokerView> {
         let names = &self.world.shared.names;
         let view = |id: lockstep_sim::base::ids::BrokerId| {
-            let first_lane = self.queues.iter().position(|q| q.broker == names.master_of(id))?;
+            let first_queue = self.queues.iter().position(|q| q.broker == names.master_of(id))?;
             let name = names.brokers[id.index()].as_str().into();
-            Some(BrokerView { name, up: self.world.brokers[id.index()].up, first_lane })
+            Some(BrokerView { name, up: self.world.brokers[id.index()].up, first_queue })
         };
         let replicas = names.masters().flat_map(|master| names.slaves_of(master).chain([master]));
         replicas.filter_map(view).collect()

@@ -22,8 +22,8 @@ pub struct ConsumerView {
     pub trusts_ms: Option<Ms>,
     /// Whether it is partitioned from a broker or from its proxy.
     pub cut: bool,
-    /// Indices in [`StageView::lanes`](super::StageView::lanes) of the lanes where it has a row.
-    pub lanes: Vec<usize>,
+    /// Indices in [`StageView::queues`](super::StageView::queues) of the queues where it has a row.
+    pub queues: Vec<usize>,
     /// Client type.
     pub kind: ConsumerKind,
     /// gRPC: its cached messages, one entry for each sequence that is processed serially.

@@ -109,7 +109,7 @@ fn add_level(
         let name = scene.name(*msg);
         if nth == 0 && view.next.as_ref().is_none_or(|(_, at)| due < at) {
             view.next = Some((name.clone(), *due));
-            view.lane = scene.lane(*queue);
+            view.queue = scene.queue_index(*queue);
         }
         let place = TokenLocation::Shelf { level, nth: nth as u32 };
         tokens.add(scene, name, place, TokenState::Scheduled);
@@ -207,7 +207,7 @@ pub(super) fn halves(scene: &Scene<'_>, tokens: &mut Tokens) -> u32 {
     count
 }
 
-/// Summarizes the user topics that are not drawn as lanes.
+/// Summarizes the user topics that are not drawn as queues.
 pub(super) fn folded(scene: &Scene<'_>) -> Vec<FoldedView> {
     let names = &scene.world.shared.names;
     let group = scene.group;

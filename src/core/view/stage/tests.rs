@@ -26,12 +26,12 @@ at 30s p1 sends A4
 run until 60s
 ";
 
-/// Runs a scenario until `at_ms` and projects it with `columns` slots per lane.
+/// Runs a scenario until `at_ms` and projects it with `columns` slots per queue.
 fn stage(text: &str, at_ms: Ms, columns: usize) -> StageView {
     stage_of(text, at_ms, columns, None)
 }
 
-/// Like [`stage`], with the topic to draw as lanes.
+/// Like [`stage`], with the topic to draw as queues.
 fn stage_of(text: &str, at_ms: Ms, columns: usize, topic: Option<&str>) -> StageView {
     let program = lockstep_scenario::load(text).expect("the text is right");
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
@@ -46,15 +46,15 @@ fn stage_of(text: &str, at_ms: Ms, columns: usize, topic: Option<&str>) -> Stage
         journal: session.journal(),
         columns: &|_| columns,
         clock_ms: at_ms,
-        most_lanes: if columns == 0 { 0 } else { usize::MAX },
+        most_queues: if columns == 0 { 0 } else { usize::MAX },
         opened: None,
         history: &history,
     };
     project(session.world(), &options)
 }
 
-fn states(lane: &LaneView) -> Vec<(String, SlotState)> {
-    lane.slots.iter().map(|slot| (slot.name.label.to_string(), slot.state)).collect()
+fn states(queue: &QueueView) -> Vec<(String, SlotState)> {
+    queue.slots.iter().map(|slot| (slot.name.label.to_string(), slot.state)).collect()
 }
 
 fn named(list: &[(&str, SlotState)]) -> Vec<(String, SlotState)> {
@@ -71,20 +71,20 @@ fn any_topic_can_be_selected() {
     assert_eq!((topic(&usual), folded(&usual)), (Some("orders".into()), vec!["timeouts".into()]));
     let other = stage_of(POISON, 5_000, 8, Some("timeouts"));
     assert_eq!((topic(&other), folded(&other)), (Some("timeouts".into()), vec!["orders".into()]));
-    assert_eq!(other.lanes.len(), 1);
+    assert_eq!(other.queues.len(), 1);
     assert!(other.group.is_none() && other.consumers.is_empty(), "nobody reads it");
     // With several groups, the topic's subscriber is shown regardless of the selection.
     let two = format!("{POISON}topic bills FIFO 2 queues\ngroup audit reads bills orderly\nconsumer a1 in audit\n");
     let bills = stage_of(&two, 5_000, 8, Some("bills"));
     assert_eq!(bills.group.as_ref().map(|group| group.name.to_string()), Some("audit".into()));
-    assert_eq!(bills.lanes.len(), 2);
+    assert_eq!(bills.queues.len(), 2);
 }
 
 #[test]
-fn suspended_lane_shows_failed_and_blocked_messages() {
+fn suspended_queue_shows_failed_and_blocked_messages() {
     use SlotState::{Blocked, Done, Retry};
     let view = stage(POISON, 5_000, 8);
-    let q1 = &view.lanes[1];
+    let q1 = &view.queues[1];
     let expected = [("A1", Done), ("B1", Done), ("A2", Retry(1)), ("B2", Blocked), ("A3", Blocked)];
     assert_eq!(states(q1), named(&expected));
     assert_eq!((q1.next, q1.max, q1.lag(), q1.since_ms), (2, 5, 3, Some(4_800)));
@@ -95,7 +95,7 @@ fn suspended_lane_shows_failed_and_blocked_messages() {
     let row =
         RowState::Suspended { name: q1.slots[2].name.clone(), from_ms: 4_800, until_ms: 5_800 };
     assert_eq!(q1.rows.first().map(|row| &row.state), Some(&row));
-    assert!(view.lanes[0].stands.is_none());
+    assert!(view.queues[0].stands.is_none());
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn message_consumed_past_a_suspended_group_is_done() {
     use SlotState::{Blocked, Done, Retry};
     let text = format!("blocking message-group\n{POISON}");
     let view = stage(&text, 5_500, 8);
-    let q1 = &view.lanes[1];
+    let q1 = &view.queues[1];
     // B2 is acknowledged but follows A2, so the consumer offset has not passed it.
     let expected = [("A1", Done), ("B1", Done), ("A2", Retry(1)), ("B2", Done), ("A3", Blocked)];
     assert_eq!(states(q1), named(&expected));
@@ -114,20 +114,20 @@ fn message_consumed_past_a_suspended_group_is_done() {
 #[test]
 fn a_message_in_flight_leaves_its_slot_and_has_one_token() {
     let view = stage(POISON, 3_100, 8);
-    let q1 = &view.lanes[1];
+    let q1 = &view.queues[1];
     assert_eq!(q1.slots[0].state, SlotState::Away);
     assert_eq!(q1.slots[1].state, SlotState::Ready);
     let of_a1: Vec<&TokenView> = view.tokens.iter().filter(|t| &*t.name.label == "A1").collect();
     assert_eq!(of_a1.len(), 1);
-    assert!(matches!(of_a1[0].place, TokenLocation::Row { lane: 1, nth: 0, .. }));
+    assert!(matches!(of_a1[0].place, TokenLocation::Row { queue: 1, nth: 0, .. }));
     assert_eq!(
         of_a1[0].state,
         TokenState::InFlight { from_ms: 3_000, until_ms: 3_600, again: false }
     );
-    // During the retry the lane is still reported as stalled.
+    // During the retry the queue is still reported as stalled.
     let view = stage(POISON, 6_000, 8);
     assert!(
-        matches!(&view.lanes[1].stands, Some(StallCause::Retrying { name }) if &*name.label == "A2")
+        matches!(&view.queues[1].stands, Some(StallCause::Retrying { name }) if &*name.label == "A2")
     );
 }
 
@@ -135,7 +135,7 @@ fn a_message_in_flight_leaves_its_slot_and_has_one_token() {
 fn ports_show_their_rule_before_the_first_send() {
     let view = stage(POISON, 0, 8);
     let letters: Vec<(&str, Option<usize>, u8)> =
-        view.ports.iter().map(|port| (&*port.letter, port.lane, port.hue)).collect();
+        view.ports.iter().map(|port| (&*port.letter, port.queue, port.hue)).collect();
     assert_eq!(letters, [("A", Some(1), 0), ("B", Some(1), 1)]);
     assert_eq!(view.ports[0].rule, Rule::Remainder { of: 708_180_869, n: 4 });
     let next = view.producers[0].threads[0].next.as_ref().map(|next| (&*next.label, next.at_ms));
@@ -175,7 +175,7 @@ fn shelf_lists_delayed_messages_and_the_next_due() {
 }
 
 #[test]
-fn a_long_lane_shows_the_head_and_the_last_and_counts_the_rest() {
+fn a_long_queue_shows_the_head_and_the_last_and_counts_the_rest() {
     let text = "\
 topic orders FIFO 1 queue
 group billing reads orders orderly, handles in 10s
@@ -185,17 +185,17 @@ at 3s p1 sends A1..A40
 run until 60s
 ";
     let view = stage(text, 4_000, 8);
-    let lane = &view.lanes[0];
-    let offsets: Vec<i64> = lane.slots.iter().map(|slot| slot.offset).collect();
+    let queue = &view.queues[0];
+    let offsets: Vec<i64> = queue.slots.iter().map(|slot| slot.offset).collect();
     assert_eq!(offsets, [0, 1, 2, 3, 4, 39]);
-    assert_eq!((lane.first, lane.shown(), lane.hidden), (0, 5, 34));
+    assert_eq!((queue.first, queue.shown(), queue.hidden), (0, 5, 34));
 }
 
 #[test]
 fn a_lock_outlives_its_owner() {
     let text = POISON.replace("at 30s", "at 10s c1 crashes\nat 30s");
     let view = stage(&text, 12_000, 8);
-    let q1 = &view.lanes[1];
+    let q1 = &view.queues[1];
     assert_eq!(q1.stands, Some(StallCause::OwnerGone));
     assert_eq!(q1.since_ms, Some(10_000));
     assert!(q1.rows.is_empty());
@@ -211,7 +211,7 @@ fn a_lock_outlives_its_owner() {
 #[test]
 fn nothing_is_shown_of_an_empty_world() {
     let view = stage("run until 1s\n", 500, 8);
-    assert!(view.topic.is_none() && view.lanes.is_empty() && view.tokens.is_empty());
+    assert!(view.topic.is_none() && view.queues.is_empty() && view.tokens.is_empty());
 }
 
 const NO_AUTO_COMMIT: &str = "\
@@ -228,7 +228,7 @@ run until 20s
 
 #[test]
 fn consumer_without_commit_is_idle_as_not_committed() {
-    let state = |text: &str, at_ms: Ms| stage(text, at_ms, 8).lanes[0].rows[0].state.clone();
+    let state = |text: &str, at_ms: Ms| stage(text, at_ms, 8).queues[0].rows[0].state.clone();
     assert_eq!(state(NO_AUTO_COMMIT, 2_900), RowState::Idle(Idle::NothingToPull));
     assert_eq!(state(NO_AUTO_COMMIT, 4_000), RowState::Idle(Idle::NotCommitted));
     assert!(matches!(state(NO_AUTO_COMMIT, 9_000), RowState::Handling { .. }));
@@ -261,7 +261,7 @@ fn unstored_message_is_initialised() {
 
 #[test]
 fn dead_letter_is_marked_in_its_slot() {
-    let states_at = |at_ms| states(&stage(DEAD_LETTER, at_ms, 8).lanes[0]);
+    let states_at = |at_ms| states(&stage(DEAD_LETTER, at_ms, 8).queues[0]);
     assert_eq!(states_at(8_900)[1], ("A2".to_owned(), SlotState::Away));
     let expected = [("A1", SlotState::Done), ("A2", SlotState::Dead), ("A3", SlotState::Done)];
     assert_eq!(states_at(12_000), named(&expected));
@@ -280,9 +280,9 @@ at 5s c1 joins billing
 at 10s p1 sends A3
 run until 20s
 ";
-    let lane = &stage(text, 12_000, 8).lanes[0];
+    let queue = &stage(text, 12_000, 8).queues[0];
     let passed = SlotState::Passed;
-    assert_eq!(states(lane), named(&[("A1", passed), ("A2", passed), ("A3", SlotState::Done)]));
+    assert_eq!(states(queue), named(&[("A1", passed), ("A2", passed), ("A3", SlotState::Done)]));
 }
 
 #[test]
@@ -291,7 +291,7 @@ fn other_groups_show_local_offsets_and_unique_marks() {
     let view = stage(DEAD_LETTER, 4_000, 8);
     let group = view.group.as_ref().expect("there are groups");
     assert_eq!((group.mark, view.other_groups[0].group.mark), ('b', 'o'));
-    assert_eq!(view.lanes[0].others, [('o', 1)]);
+    assert_eq!(view.queues[0].others, [('o', 1)]);
 }
 
 #[test]
@@ -328,7 +328,7 @@ fn multi_message_request_has_its_own_port() {
     let text = include_str!("../../../../www/lessons/02-4-two-in-one-request.scn");
     let view = stage(text, 0, 8);
     let rules: Vec<(&str, Option<usize>)> =
-        view.ports.iter().map(|port| (&*port.letter, port.lane)).collect();
+        view.ports.iter().map(|port| (&*port.letter, port.queue)).collect();
     // A single message is routed by its message group; for two, the proxy ignores the group.
     assert_eq!(rules, [("A", Some(0)), ("A", None)]);
     assert_eq!(view.ports[1].rule, Rule::RoundRobin);
@@ -352,11 +352,11 @@ fn a_run_without_delays_has_no_shelf() {
     assert!(!stage(&concurrent, 2_000, 8).shelf.levels.is_empty());
 }
 
-/// Returns the queue count and target lane of each port.
+/// Returns the queue count and target queue of each port.
 fn counted(view: &StageView) -> Vec<(u32, Option<usize>)> {
     let count = |port: &PortView| match port.rule {
-        Rule::Remainder { n, .. } | Rule::Consistent { n, .. } => (n, port.lane),
-        _ => (0, port.lane),
+        Rule::Remainder { n, .. } | Rule::Consistent { n, .. } => (n, port.queue),
+        _ => (0, port.queue),
     };
     view.ports.iter().map(count).collect()
 }
@@ -409,8 +409,8 @@ run until 20s
 ";
     let lit = stage(text, 5_500, 8);
     assert!(lit.ports[0].lit);
-    assert_eq!(lit.ports[0].lane, Some(2));
-    assert_eq!(stage(text, 6_500, 8).ports[0].lane, Some(6));
+    assert_eq!(lit.ports[0].queue, Some(2));
+    assert_eq!(stage(text, 6_500, 8).ports[0].queue, Some(6));
 }
 
 #[test]
@@ -432,7 +432,7 @@ run until 20s
 ";
     let view = stage(text, 5_100, 8);
     let mut ports: Vec<(&str, Option<usize>, bool)> =
-        view.ports.iter().map(|port| (&*port.letter, port.lane, port.proxied)).collect();
+        view.ports.iter().map(|port| (&*port.letter, port.queue, port.proxied)).collect();
     ports.sort_unstable();
     let expected =
         [("A", Some(2), false), ("A", Some(3), true), ("P", Some(2), false), ("P", Some(2), true)];
@@ -446,7 +446,7 @@ run until 20s
 }
 
 #[test]
-fn delayed_message_shows_its_destination_lane() {
+fn delayed_message_shows_its_destination_queue() {
     let text = "\
 model 4.9
 topic orders FIFO 2 queues
@@ -457,12 +457,12 @@ consumer c1 in billing
 at 3s p1 sends A1, delay level 3
 run until 20s
 ";
-    assert_eq!(stage(text, 5_000, 8).shelf.lane, Some(1));
-    assert_eq!(stage(text, 2_000, 8).shelf.lane, None);
+    assert_eq!(stage(text, 5_000, 8).shelf.queue, Some(1));
+    assert_eq!(stage(text, 2_000, 8).shelf.queue, None);
 }
 
 #[test]
-fn a_load_leads_to_the_lanes_of_its_own_topic_without_ports() {
+fn a_load_leads_to_the_queues_of_its_own_topic_without_ports() {
     let text = "\
 topic orders FIFO 4 queues
 topic audit FIFO 1 queue
@@ -487,7 +487,7 @@ fn a_delayed_send_opens_no_slot_in_its_queue() {
         while session.world().producers[0].sending.is_empty() {
             assert!(session.step());
         }
-        crate::test_runs::stage(&session, 0).lanes[0].arriving
+        crate::test_runs::stage(&session, 0).queues[0].arriving
     };
     assert_eq!(arriving(""), 1);
     assert_eq!(arriving(", delay level 3"), 0);

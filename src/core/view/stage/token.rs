@@ -22,26 +22,26 @@ pub struct TokenView {
 /// Location of a token. Indices refer to the lists of [`StageView`](super::StageView).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TokenLocation {
-    /// In flight from a producer to a lane.
+    /// In flight from a producer to a queue.
     Wire {
         /// Port; None without a message group.
         port: Option<usize>,
-        /// Lane; None when the topic is folded.
-        lane: Option<usize>,
-        /// Position among the sends in flight to the lane.
+        /// Queue; None when the topic is folded.
+        queue: Option<usize>,
+        /// Position among the sends in flight to the queue.
         nth: u32,
     },
     /// Stored in its queue slot.
     Slot {
-        /// Lane.
-        lane: usize,
+        /// Queue.
+        queue: usize,
         /// Offset.
         offset: i64,
     },
     /// In a listener call of a classic consumer.
     Row {
-        /// Lane.
-        lane: usize,
+        /// Queue.
+        queue: usize,
         /// Consumer.
         client: ClientId,
         /// Position in the call's batch.

@@ -5,7 +5,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, FactRecord, GrantKind, StopKind};
 
 use super::gaps::Refusal;
-use super::{Bar, Mark, MarkKind, Pause, Row, Timeline, Timer, TimerKind, MAX_LANES};
+use super::{Bar, Mark, MarkKind, Pause, Row, Timeline, Timer, TimerKind, MAX_LEVELS};
 
 impl Timeline {
     pub(super) fn row(&mut self, queue: MessageQueue) -> &mut Row {
@@ -22,7 +22,7 @@ impl Timeline {
             Fact::HandlingStarted { client, queue, offset, msg, attempt } => {
                 self.end_retry(queue, client, at_ms, index);
                 self.count_call(at_ms);
-                let bar = Bar { msg, client, offset, attempt, outcome: None, lane: 0 };
+                let bar = Bar { msg, client, offset, attempt, outcome: None, level: 0 };
                 self.row(queue).begin_bar(at_ms, index, bar);
             }
             Fact::HandlingEnded { client, queue, offset, outcome, .. } => {
@@ -150,13 +150,13 @@ impl Timeline {
 
 impl Row {
     fn begin_bar(&mut self, at_ms: Ms, index: u32, mut bar: Bar) {
-        let taken = |lane: &u8| {
+        let taken = |level: &u8| {
             self.open_bars
                 .iter()
                 .filter_map(|open| self.bars.get(*open))
-                .any(|span| span.what.lane == *lane)
+                .any(|span| span.what.level == *level)
         };
-        bar.lane = (0..MAX_LANES).find(|lane| !taken(lane)).unwrap_or(MAX_LANES - 1);
+        bar.level = (0..MAX_LEVELS).find(|level| !taken(level)).unwrap_or(MAX_LEVELS - 1);
         let open = self.bars.open(at_ms, index, bar);
         self.open_bars.push(open);
     }

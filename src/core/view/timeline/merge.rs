@@ -49,7 +49,7 @@ pub struct BarView {
     /// Display status.
     pub shade: Shade,
     /// Stacking position among concurrent calls.
-    pub lane: u8,
+    pub level: u8,
 }
 
 /// One or more narrow calls, drawn as one piece.
@@ -66,7 +66,7 @@ pub struct Bit {
     /// The worst status among its calls.
     pub shade: Shade,
     /// Stacking position among concurrent calls.
-    pub lane: u8,
+    pub level: u8,
     /// Number of calls.
     pub count: u32,
 }
@@ -81,25 +81,25 @@ pub(super) struct Merger<'a> {
     pub series: &'a dyn Fn(MsgId) -> u16,
     pub bars: Vec<BarView>,
     pub bits: Vec<Bit>,
-    open: [Option<usize>; super::MAX_LANES as usize],
+    open: [Option<usize>; super::MAX_LEVELS as usize],
 }
 
 impl<'a> Merger<'a> {
     pub(crate) fn new(wide_ms: Ms, near_ms: Ms, series: &'a dyn Fn(MsgId) -> u16) -> Self {
-        let open = [None; super::MAX_LANES as usize];
+        let open = [None; super::MAX_LEVELS as usize];
         Self { wide_ms, near_ms, series, bars: Vec::new(), bits: Vec::new(), open }
     }
 
     pub(crate) fn add(&mut self, span: &Span<Bar>, facts: u32) {
         let (from_ms, to_ms) = (span.life.from_ms, span.life.end_ms(facts));
-        let Bar { msg, client, attempt, lane, .. } = span.what;
+        let Bar { msg, client, attempt, level, .. } = span.what;
         let shade = Shade::of(&span.what, to_ms);
         if to_ms == OPEN_MS || to_ms - from_ms >= self.wide_ms {
-            self.bars.push(BarView { from_ms, to_ms, msg, client, attempt, shade, lane });
-            self.open[lane as usize] = None;
+            self.bars.push(BarView { from_ms, to_ms, msg, client, attempt, shade, level });
+            self.open[level as usize] = None;
             return;
         }
-        if let Some(bit) = self.open[lane as usize].map(|index| &mut self.bits[index]) {
+        if let Some(bit) = self.open[level as usize].map(|index| &mut self.bits[index]) {
             // Limit the width so that a merged piece is not mistaken for a single call.
             let joins = from_ms - bit.to_ms < self.near_ms;
             let fits = to_ms - bit.from_ms < self.wide_ms.max(4 * self.near_ms);
@@ -113,7 +113,7 @@ impl<'a> Merger<'a> {
                 return;
             }
         }
-        self.open[lane as usize] = Some(self.bits.len());
-        self.bits.push(Bit { from_ms, to_ms, msg, mixed: false, shade, lane, count: 1 });
+        self.open[level as usize] = Some(self.bits.len());
+        self.bits.push(Bit { from_ms, to_ms, msg, mixed: false, shade, level, count: 1 });
     }
 }

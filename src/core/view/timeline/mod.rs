@@ -23,7 +23,7 @@ pub use spans::{Life, Span, OPEN_MS};
 pub use window::{BandView, PauseView, RowView, Window};
 
 /// Maximum number of stacked bars in a row; further ones share the last position.
-pub(crate) const MAX_LANES: u8 = 4;
+pub(crate) const MAX_LEVELS: u8 = 4;
 
 /// The entity that a row shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,7 +50,7 @@ pub struct Bar {
     /// The listener's result; `None` while it runs or if it never returned.
     pub outcome: Option<Outcome>,
     /// Stacking position among concurrent calls, from 0.
-    pub lane: u8,
+    pub level: u8,
 }
 
 /// A suspension of a queue after an ordered message failed.

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::{ClientId, MessageGroupId, Ms, MsgId};
 use super::merge::Merger;
 use super::spans::{Life, Span};
 use super::window::add_pause;
-use super::{BandView, Bar, Pause, PauseView, RowKey, RowView, Timeline, Window, MAX_LANES};
+use super::{BandView, Bar, Pause, PauseView, RowKey, RowView, Timeline, Window, MAX_LEVELS};
 
 /// A row under construction.
 struct RowBuilder<'a> {
@@ -84,21 +84,21 @@ impl<'a> RowBuilder<'a> {
     }
 
     fn add(&mut self, mut bar: Span<Bar>, facts: u32) {
-        let lane = self.lane(bar.life, facts);
-        bar.what.lane = lane;
+        let level = self.level(bar.life, facts);
+        bar.what.level = level;
         self.merger.add(&bar, facts);
     }
 
     /// Takes the first free stacking position, or else the last one.
-    fn lane(&mut self, life: Life, facts: u32) -> u8 {
+    fn level(&mut self, life: Life, facts: u32) -> u8 {
         let free = self.free_ms.iter().position(|free_ms| *free_ms <= life.from_ms);
-        let most = usize::from(MAX_LANES);
-        let lane = free.unwrap_or_else(|| self.free_ms.len().min(most - 1));
-        if lane == self.free_ms.len() {
+        let most = usize::from(MAX_LEVELS);
+        let level = free.unwrap_or_else(|| self.free_ms.len().min(most - 1));
+        if level == self.free_ms.len() {
             self.free_ms.push(Ms::MIN);
         }
-        self.free_ms[lane] = self.free_ms[lane].max(life.end_ms(facts));
-        lane as u8
+        self.free_ms[level] = self.free_ms[level].max(life.end_ms(facts));
+        level as u8
     }
 
     fn finish(self, key: RowKey, bands: Vec<BandView>) -> RowView {
@@ -107,7 +107,7 @@ impl<'a> RowBuilder<'a> {
             pauses: self.pauses,
             bars: self.merger.bars,
             bits: self.merger.bits,
-            lanes: (self.free_ms.len() as u8).max(1),
+            levels: (self.free_ms.len() as u8).max(1),
             ..RowView::empty(key)
         }
     }

@@ -149,9 +149,9 @@ fn concurrent_calls_are_stacked() {
     let mut timeline = Timeline::new();
     timeline.update(&list, 0);
     let row = timeline.row_view(Q0, &window(4, 400)).unwrap();
-    assert_eq!(row.lanes, 2);
-    let lanes: Vec<u8> = row.bars.iter().map(|b| b.lane).collect();
-    assert_eq!(lanes, [0, 1, 0]);
+    assert_eq!(row.levels, 2);
+    let levels: Vec<u8> = row.bars.iter().map(|b| b.level).collect();
+    assert_eq!(levels, [0, 1, 0]);
 }
 
 #[test]
@@ -244,7 +244,7 @@ fn rows_by_consumer_show_its_process_and_what_it_did_in_all_its_queues() {
 }
 
 #[test]
-fn stacking_is_limited_to_max_lanes() {
+fn stacking_is_limited_to_max_levels() {
     let call = |at_ms, offset| {
         let queue = MessageQueue { id: offset as u16, ..Q0 };
         (at_ms, Fact::HandlingStarted { client: C1, queue, offset, msg: MsgId(offset), attempt: 1 })
@@ -253,9 +253,9 @@ fn stacking_is_limited_to_max_lanes() {
     let mut timeline = Timeline::new();
     timeline.update(&facts(&list), 0);
     let rows = timeline.rows_by(&[RowKey::Consumer(C1)], &window(6, 2_000));
-    let lanes: Vec<u8> = rows[0].bars.iter().map(|b| b.lane).collect();
-    assert_eq!(lanes, [0, 1, 2, 3, 3, 3]);
-    assert_eq!(rows[0].lanes, MAX_LANES);
+    let levels: Vec<u8> = rows[0].bars.iter().map(|b| b.level).collect();
+    assert_eq!(levels, [0, 1, 2, 3, 3, 3]);
+    assert_eq!(rows[0].levels, MAX_LEVELS);
 }
 
 #[test]

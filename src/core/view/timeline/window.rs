@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 
 use super::merge::{BarView, Bit, Merger};
 use super::spans::{Span, Spans, OPEN_MS};
-use super::{GapView, Pause, RowKey, Timeline, MAX_LANES};
+use super::{GapView, Pause, RowKey, Timeline, MAX_LEVELS};
 
 /// Parameters of the visible window.
 pub struct Window<'a> {
@@ -80,7 +80,7 @@ pub struct RowView {
     /// Bars without a label.
     pub bits: Vec<Bit>,
     /// Number of stacking positions in use, at least 1.
-    pub lanes: u8,
+    pub levels: u8,
 }
 
 impl RowView {
@@ -94,7 +94,7 @@ impl RowView {
             pauses: Vec::new(),
             bars: Vec::new(),
             bits: Vec::new(),
-            lanes: 1,
+            levels: 1,
         }
     }
 }
@@ -104,9 +104,9 @@ impl Timeline {
     pub fn row_view(&self, queue: MessageQueue, window: &Window<'_>) -> Option<RowView> {
         let row = self.rows.get(&queue)?;
         let mut merger = window.merger();
-        let mut lanes = 1;
+        let mut levels = 1;
         for span in window.of(&row.bars, |bar| bar.client) {
-            lanes = lanes.max(span.what.lane + 1);
+            levels = levels.max(span.what.level + 1);
             merger.add(span, window.facts);
         }
         let (bands, gaps) = self.bands(queue, window);
@@ -118,7 +118,7 @@ impl Timeline {
             pauses: self.pauses(queue, window.narrow_pause_ms(), window),
             bars: merger.bars,
             bits: merger.bits,
-            lanes: lanes.min(MAX_LANES),
+            levels: levels.min(MAX_LEVELS),
         };
         view.gaps.extend(row.invisible(&view, window));
         Some(view)

@@ -10,7 +10,7 @@ use super::{strip, Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Sty
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::inside::InsideText;
 use crate::diagram::scene::{
-    Consumer, Lane, Lock, Producer, Row, Shelf, ShelfKind, Sign, Status, Task, Tone, Words,
+    Consumer, Lock, Producer, QueueRow, Row, Shelf, ShelfKind, Sign, Status, Task, Tone, Words,
 };
 
 impl Context<'_> {
@@ -21,28 +21,33 @@ impl Context<'_> {
     }
 
     /// Draws the messages of a queue, and its offsets.
-    pub(super) fn stored_messages(&self, picture: &mut Picture, lane: &Lane, cells: &[Cell<'_>]) {
-        let deleted = &cells[..cells.partition_point(|cell| cell.position < lane.strip.deleted)];
+    pub(super) fn stored_messages(
+        &self,
+        picture: &mut Picture,
+        queue: &QueueRow,
+        cells: &[Cell<'_>],
+    ) {
+        let deleted = &cells[..cells.partition_point(|cell| cell.position < queue.strip.deleted)];
         if let Some(stretch) = extent(deleted) {
             picture.add(Shape::Panel("deleted", stretch.h * 0.17), stretch);
 
             // The word stays clear of the markers of offsets.
             let is_marked =
-                |offset| [Some(lane.next), lane.committed, lane.reset].contains(&Some(offset));
+                |offset| [Some(queue.next), queue.committed, queue.reset].contains(&Some(offset));
             let parts = deleted.chunk_by(|_, next| !is_marked(next.position));
             let place = parts.max_by_key(|part| part.len()).and_then(extent).unwrap_or(stretch);
             let words = [self.text.slot_deleted().into(), "×".into()];
             picture.text(place, Style::Note, Align::Middle, &words);
         }
 
-        strip::draw(picture, self.cue, &lane.strip, cells);
+        strip::draw(picture, self.cue, &queue.strip, cells);
         for Cell { position, rect, chip } in cells {
-            picture.anchor(Anchor::Slot(lane.queue, *position), *rect);
+            picture.anchor(Anchor::Slot(queue.queue, *position), *rect);
             if let Some(chip) = chip {
                 picture.anchor(Anchor::Stored(chip.name.msg), *rect);
             }
         }
-        self.offsets(picture, lane, cells);
+        self.offsets(picture, queue, cells);
     }
 
     pub(super) fn lock_ring(

@@ -83,7 +83,7 @@ pub(crate) fn install_rows() {
 impl Picture {
     pub(crate) fn of(scene: &Scene, cue: &Cue, viewport: Viewport, locale: Locale) -> Self {
         let is_simple =
-            scene.final_lanes <= 1 && scene.shelves.is_empty() && cue.playground.is_none();
+            scene.final_queues <= 1 && scene.shelves.is_empty() && cue.playground.is_none();
         let (text, stage) = (SceneText(locale), StageText(locale));
         let context = Context {
             scene,

@@ -3,7 +3,7 @@
 use super::strip::Cell;
 use super::{Anchor, Area as _, Context, Detail, Metrics, Picture, Shape, Style};
 use crate::diagram::geometry::Rect;
-use crate::diagram::scene::Lane;
+use crate::diagram::scene::QueueRow;
 use crate::diagram::svg::Path;
 
 const BAR_WIDTH: f64 = 2.0;
@@ -12,23 +12,23 @@ const OVERHANG: f64 = 4.0;
 
 impl Context<'_> {
     /// Draws the offsets that a lesson is about, or else the committed offset.
-    pub(super) fn offsets(&self, picture: &mut Picture, lane: &Lane, cells: &[Cell<'_>]) {
-        if lane.strip.len == 0 {
+    pub(super) fn offsets(&self, picture: &mut Picture, queue: &QueueRow, cells: &[Cell<'_>]) {
+        if queue.strip.len == 0 {
             return;
         }
 
         let metrics = picture.metrics;
         let has_status = self.cue.is_lesson || metrics.detail == Detail::Tiles;
         let shows_offsets = self.cue.parts.offsets && has_status;
-        let is_brokers_view = lane.brokers_view.is_some();
+        let is_brokers_view = queue.brokers_view.is_some();
         if self.cue.is_lesson && !shows_offsets && !is_brokers_view {
             return;
         }
 
-        let mut markers = vec![(lane.reset, "marker is-alert")];
-        if shows_offsets && lane.readers.len() <= 1 {
-            markers.push(((lane.has_offset && !is_brokers_view).then_some(lane.next), "marker"));
-            markers.push((lane.pull, "marker is-pull"));
+        let mut markers = vec![(queue.reset, "marker is-alert")];
+        if shows_offsets && queue.readers.len() <= 1 {
+            markers.push(((queue.has_offset && !is_brokers_view).then_some(queue.next), "marker"));
+            markers.push((queue.pull, "marker is-pull"));
         }
 
         for (offset, class) in markers.into_iter().rev() {
@@ -38,10 +38,10 @@ impl Context<'_> {
         }
 
         // Of several consumer groups, the circles on the tokens show the commits.
-        if let ([reader], true) = (&lane.readers[..], is_brokers_view || !shows_offsets) {
+        if let ([reader], true) = (&queue.readers[..], is_brokers_view || !shows_offsets) {
             if let Some(bar) = bar(metrics, cells, reader.committed) {
                 committed(picture, bar);
-                picture.anchor(Anchor::Committed(lane.queue, reader.group), bar);
+                picture.anchor(Anchor::Committed(queue.queue, reader.group), bar);
             }
         }
     }

@@ -21,7 +21,7 @@ pub(super) fn sampled(path: &[Point]) -> impl Iterator<Item = Point> + '_ {
 pub(crate) fn lit_wire(path: &[Point], picture: &Picture) -> Item {
     let hides_wires = |anchor: &Anchor| match anchor {
         Anchor::Zone(_) => false,
-        Anchor::Lane(_) => !picture.metrics.has_wide_tiles(),
+        Anchor::QueueRow(_) => !picture.metrics.has_wide_tiles(),
         Anchor::Slot(..) | Anchor::RoutingCell(_) | Anchor::LockText(..) | Anchor::Open => true,
         _ => anchor.is_node(),
     };

@@ -189,7 +189,7 @@ fn passed_nodes(
     };
 
     nodes.extend(match leg.to {
-        Station::Queue { queue, .. } => Some(Anchor::Lane(queue)),
+        Station::Queue { queue, .. } => Some(Anchor::QueueRow(queue)),
         Station::Acked { .. } => after.node_around(end).map(|(row, _)| row.clone()),
         other => shelf_kind(other).map(Anchor::Shelf),
     });
@@ -215,7 +215,7 @@ fn shelf_kind(station: Station) -> Option<ShelfKind> {
 /// Returns the nodes that a delivery may pass. Its lock is that of its own consumer group.
 fn delivery_nodes(queue: MessageQueue, group: GroupId, client: ClientId) -> [Anchor; 4] {
     [
-        Anchor::Lane(queue),
+        Anchor::QueueRow(queue),
         Anchor::Lock(queue, group),
         Anchor::LockText(queue, group),
         Anchor::Consumer(client),
@@ -328,14 +328,14 @@ pub(super) fn station(
     let slot = |queue: MessageQueue, offset: i64| {
         picture.at(&Anchor::Slot(queue, offset as usize)).or_else(|| {
             // A hidden position lies at one end of the window.
-            let lane = picture.at(&Anchor::Lane(queue))?;
+            let row = picture.at(&Anchor::QueueRow(queue))?;
             let before = picture.find(
                 |a| matches!(a, Anchor::Slot(own, at) if *own == queue && *at < offset as usize),
             );
             let w = picture.metrics.token.0;
             let beyond = before
                 .map(|last| Rect { x: last.right() + picture.metrics.gap() - w / 2.0, ..last });
-            Some(beyond.unwrap_or(Rect { x: lane.x - w / 2.0, w, ..lane }))
+            Some(beyond.unwrap_or(Rect { x: row.x - w / 2.0, w, ..row }))
         })
     };
     match station {

@@ -189,7 +189,7 @@ pub(crate) enum Anchor {
     Level(u8),
     /// The tab of a topic whose queues are not drawn.
     Topic(TopicId),
-    Lane(MessageQueue),
+    QueueRow(MessageQueue),
     /// A position in a queue, by offset.
     Slot(MessageQueue, usize),
     Lock(MessageQueue, GroupId),
@@ -464,7 +464,7 @@ impl Picture {
     /// Returns the height of the middle of a queue's tokens.
     pub(super) fn queue_line(&self, queue: MessageQueue) -> Option<f64> {
         let slot = self.find(|anchor| matches!(anchor, Anchor::Slot(own, _) if *own == queue));
-        Some(slot.or_else(|| self.at(&Anchor::Lane(queue)))?.middle())
+        Some(slot.or_else(|| self.at(&Anchor::QueueRow(queue)))?.middle())
     }
 
     /// Returns the send button of a series at a producer, from which its messages start in the playground.
@@ -508,9 +508,9 @@ impl Picture {
                     self.find(|anchor| matches!(anchor, Anchor::Record(_, own) if *own == msg))
                 })
                 .or_else(|| processed(msg)),
-            Target::Entity(Subject::Queue(queue)) => self.at(&Anchor::Lane(queue)),
+            Target::Entity(Subject::Queue(queue)) => self.at(&Anchor::QueueRow(queue)),
             Target::Entity(Subject::Lock(queue)) => {
-                self.lock(queue).or_else(|| self.at(&Anchor::Lane(queue)))
+                self.lock(queue).or_else(|| self.at(&Anchor::QueueRow(queue)))
             }
             Target::Entity(Subject::Client(id)) => self.at(&Anchor::Consumer(id)),
             Target::Entity(Subject::Producer(id)) => self.at(&Anchor::Producer(id)),

@@ -17,7 +17,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let metrics = picture.metrics;
 
     // Where its way branches, a token keeps its size on a wire, so that the branches stay in sight.
-    let has_branches = context.cue.playground.is_some() || context.scene.final_lanes > 1;
+    let has_branches = context.cue.playground.is_some() || context.scene.final_queues > 1;
     let is_small = metrics.detail == Detail::Tiles && has_branches;
     if is_small {
         picture.transit_scale = metrics.wire_scale();
@@ -155,8 +155,9 @@ fn resting_place(
         picture,
         beside_producer(picture, one.producer, picture.at(&Anchor::Transit)?).centred(w, h),
     );
-    let to_queue =
-        own.clone().find(|wire| one.queue.is_some_and(|queue| wire.ends[1] == Anchor::Lane(queue)));
+    let to_queue = own
+        .clone()
+        .find(|wire| one.queue.is_some_and(|queue| wire.ends[1] == Anchor::QueueRow(queue)));
     let points = to_shelf.or(to_queue).or(own.clone().next()).map_or_else(Vec::new, Wire::points);
 
     let (x, y) = usual.centre();
@@ -200,7 +201,7 @@ fn area_in_rows(context: &Context<'_>, picture: &Picture, one: &Sending) -> Opti
     let route = picture.at(&Anchor::Route(one.series.clone(), one.queue));
     let sender = context.scene.producers.iter().find(|producer| producer.id == one.producer)?;
     let proxy = sender.proxy.and_then(|id| picture.at(&Anchor::Host(ActionTarget::Proxy(id))));
-    let next = proxy.or_else(|| picture.at(&Anchor::Lane(one.queue?)));
+    let next = proxy.or_else(|| picture.at(&Anchor::QueueRow(one.queue?)));
     let level = next.filter(|_| picture.at(&Anchor::Log).is_none()).unwrap_or(usual);
     route.or(Some(Rect { y: level.y, h: level.h, ..usual }))
 }

@@ -79,7 +79,7 @@ impl Anchor {
                 | Self::Route(..)
                 | Self::Zone(_)
                 | Self::Shelf(_)
-                | Self::Lane(_)
+                | Self::QueueRow(_)
                 | Self::Lock(..)
                 | Self::Consumer(_)
                 | Self::Row(_)

@@ -157,9 +157,11 @@ impl SignBuilder<'_> {
     fn subject(&self, decision: Decision) -> Option<Rect> {
         let Decision { kind, group, client, queue, msg, .. } = decision;
         let drawing = self.drawing;
-        let lane = drawing.scene.lanes.iter().find(|lane| Some(lane.queue) == queue);
-        let own_lane = lane.filter(|lane| group.is_some_and(|group| lane.reader(group).is_some()));
-        let row = || drawing.at(Anchor::Lane(lane?.queue));
+        let queue_row =
+            drawing.scene.queues.iter().find(|queue_row| Some(queue_row.queue) == queue);
+        let own_queue = queue_row
+            .filter(|queue_row| group.is_some_and(|group| queue_row.reader(group).is_some()));
+        let row = || drawing.at(Anchor::QueueRow(queue_row?.queue));
         let lock = || self.lock(decision);
         let consumer = || drawing.at(Anchor::Consumer(client?));
         let message = || drawing.picture.locate(Target::Entity(Subject::Message(msg?)));
@@ -175,9 +177,9 @@ impl SignBuilder<'_> {
             Kind::Request(_) => lock().or_else(row),
             Kind::LeaseExpired => lock(),
             Kind::InvisibleTimeExpired | Kind::InvisibleTimeChanged | Kind::AckIgnored => {
-                lock().or_else(|| own_lane.and(drawing.at(Anchor::Stored(msg?))))
+                lock().or_else(|| own_queue.and(drawing.at(Anchor::Stored(msg?))))
             }
-            Kind::CommitIgnored | Kind::OffsetReset(_) => own_lane.and_then(|_| row()),
+            Kind::CommitIgnored | Kind::OffsetReset(_) => own_queue.and_then(|_| row()),
             Kind::GivenUp if drawing.picture.is_other_group(group?) => {
                 drawing.at(Anchor::Shelved(msg?))
             }
@@ -186,7 +188,7 @@ impl SignBuilder<'_> {
             Kind::Failed | Kind::Retried | Kind::Repeated | Kind::ResultDiscarded => {
                 drawing.at(Anchor::Held(client?, msg?)).or_else(consumer)
             }
-            Kind::QueueTaken | Kind::QueueGivenUp => self.task(client?, lane?.queue),
+            Kind::QueueTaken | Kind::QueueGivenUp => self.task(client?, queue_row?.queue),
             Kind::BrokerStopped(id) | Kind::BrokerStarted(id) => {
                 let host = ActionTarget::Broker(id);
                 drawing.at(Anchor::Zone(host)).or_else(|| drawing.at(Anchor::Host(host)))

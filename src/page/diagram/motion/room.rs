@@ -13,7 +13,8 @@ impl Drawing {
         let opens_queue = |animation: &Animation| {
             let Cause::Leg(leg) = animation.cause else { return false };
             let Station::Queue { queue, .. } = leg.to else { return false };
-            self.at(Anchor::Lane(queue)).is_none() && after.at(&Anchor::Lane(queue)).is_some()
+            self.at(Anchor::QueueRow(queue)).is_none()
+                && after.at(&Anchor::QueueRow(queue)).is_some()
         };
         if self.animations.iter().any(opens_queue) {
             self.picture = after.clone();

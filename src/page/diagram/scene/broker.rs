@@ -7,11 +7,11 @@ use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::itinerary::{Leg, Station};
-use lockstep_view::stage::{LaneView, LockView, SlotState, SlotView, StageView};
+use lockstep_view::stage::{LockView, QueueView, SlotState, SlotView, StageView};
 
 use super::inside::InsideText;
 use super::{
-    caches, flag, group_of, readers, slaves, Chip, Lane, Reader, Source, Status, Strip, Target,
+    caches, flag, group_of, readers, slaves, Chip, QueueRow, Reader, Source, Status, Strip, Target,
     Tone, Words, IN_USE, TROUBLED, UNUSED,
 };
 use crate::diagram::text::type_name;
@@ -19,61 +19,70 @@ use crate::state::activity::{is_rejection, Unstored};
 use crate::state::message::MessageState;
 
 /// Returns the queues of all views.
-pub(crate) fn lanes(source: &Source<'_>, views: &[StageView], unstored: &[Unstored]) -> Vec<Lane> {
+pub(crate) fn queues(
+    source: &Source<'_>,
+    views: &[StageView],
+    unstored: &[Unstored],
+) -> Vec<QueueRow> {
     let topic_of = |view: &StageView| view.topic.as_ref().map(|topic| topic.name.clone());
     let has_topics = views.iter().any(|view| topic_of(view) != topic_of(&views[0]));
     let type_of = |view: &StageView| view.topic.as_ref().map(|topic| topic.kind);
     let has_types = views.iter().any(|view| type_of(view) != type_of(&views[0]));
-    let mut lanes: Vec<Lane> = Vec::new();
+    let mut queues: Vec<QueueRow> = Vec::new();
     for (index, view) in views.iter().enumerate() {
         let is_new_topic = views[..index].iter().all(|other| topic_of(other) != topic_of(view));
-        let is_new = |lane: &&LaneView| is_new_topic || lane.retry;
-        for lane_view in view.lanes.iter().filter(is_new) {
-            let mut lane = lane(source, views, lane_view.queue);
-            if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !lane_view.retry) {
-                let name = format!("{} {}", topic.name, lane.title);
+        let is_new = |row: &&QueueView| is_new_topic || row.retry;
+        for queue_view in view.queues.iter().filter(is_new) {
+            let mut row = queue(source, views, queue_view.queue);
+            if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !queue_view.retry) {
+                let name = format!("{} {}", topic.name, row.title);
                 let typed = has_types.then(|| format!("{name} ({})", type_name(topic.kind)));
-                lane.names = typed.into_iter().chain([name]).map(Words::from).collect();
+                row.names = typed.into_iter().chain([name]).map(Words::from).collect();
             }
 
             let names = &source.world.shared.names;
             if names.master_count() > 1 {
-                lane.title = format!("{} {}", names.brokers[lane.queue.broker.index()], lane.title);
+                row.title = format!("{} {}", names.brokers[row.queue.broker.index()], row.title);
             } else if names.has_slaves() && source.cue.is_lesson {
-                lane.title = source.text().master_queue(&lane.title);
+                row.title = source.text().master_queue(&row.title);
             }
-            if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !lane_view.retry) {
-                lane.title = match has_types {
-                    true => format!("{} {} ({})", topic.name, lane.title, type_name(topic.kind)),
-                    false => format!("{} {}", topic.name, lane.title),
+            if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !queue_view.retry) {
+                row.title = match has_types {
+                    true => format!("{} {} ({})", topic.name, row.title, type_name(topic.kind)),
+                    false => format!("{} {}", topic.name, row.title),
                 };
             }
-            if let Some(group) = view.group.as_ref().filter(|_| lane_view.retry && !is_new_topic) {
-                lane.title =
-                    source.stage_text().joined(&lane.title, &source.display_name(&group.name));
+            if let Some(group) = view.group.as_ref().filter(|_| queue_view.retry && !is_new_topic) {
+                row.title =
+                    source.stage_text().joined(&row.title, &source.display_name(&group.name));
             }
-            lanes.push(lane);
+            queues.push(row);
         }
     }
     // Clients sort the queues of a topic by the name of their broker.
     let names = &source.world.shared.names;
-    lanes.order_by_key(|Lane { queue, .. }| {
+    queues.order_by_key(|QueueRow { queue, .. }| {
         let is_system = names.topics[queue.topic.index()].usage != TopicUse::User;
         (is_system, queue.topic, names.brokers[queue.broker.index()].as_str(), queue.id)
     });
-    mark_unstored(source, views, unstored, &mut lanes);
+    mark_unstored(source, views, unstored, &mut queues);
     // A topic or broker whose queues all stay empty is represented by the first of them.
-    let place = |lane: &Lane| (lane.queue.topic, lane.queue.broker);
-    for siblings in lanes.chunk_by_mut(|a, b| place(a) == place(b)) {
-        if siblings.iter().all(|lane| lane.rank == UNUSED) {
+    let place = |row: &QueueRow| (row.queue.topic, row.queue.broker);
+    for siblings in queues.chunk_by_mut(|a, b| place(a) == place(b)) {
+        if siblings.iter().all(|row| row.rank == UNUSED) {
             siblings[0].rank = UNUSED - 1;
         }
     }
-    lanes
+    queues
 }
 
 /// Says at its queue that a message of the step did not get there.
-fn mark_unstored(source: &Source<'_>, views: &[StageView], all: &[Unstored], lanes: &mut [Lane]) {
+fn mark_unstored(
+    source: &Source<'_>,
+    views: &[StageView],
+    all: &[Unstored],
+    queues: &mut [QueueRow],
+) {
     for unstored in all.iter().filter(|_| source.cue.is_settled) {
         let Some(rank) = source.cue.rank(|target| target.message() == Some(unstored.msg)) else {
             continue;
@@ -96,12 +105,12 @@ fn mark_unstored(source: &Source<'_>, views: &[StageView], all: &[Unstored], lan
 
         let routed = || routed_queue(source, views, unstored.msg);
         let queue = unstored.queue.or_else(|| routed().filter(|_| is_rejected));
-        let is_target = |lane: &&mut Lane| {
-            let is_refused_here = is_rejected && lane.queue.topic == topic;
-            queue.map_or(is_refused_here, |queue| queue == lane.queue)
+        let is_target = |row: &&mut QueueRow| {
+            let is_refused_here = is_rejected && row.queue.topic == topic;
+            queue.map_or(is_refused_here, |queue| queue == row.queue)
         };
-        let Some(lane) =
-            lanes.iter_mut().find(is_target).filter(|lane| lane.status.tone != Tone::Alert)
+        let Some(row) =
+            queues.iter_mut().find(is_target).filter(|row| row.status.tone != Tone::Alert)
         else {
             continue;
         };
@@ -114,8 +123,8 @@ fn mark_unstored(source: &Source<'_>, views: &[StageView], all: &[Unstored], lan
                 vec![text.about(&outcome, conflict), outcome.clone(), text.about(&label, conflict)];
         }
         words.extend([outcome, text.not_stored(&label)]);
-        lane.status = Status::new(Tone::Alert, words);
-        lane.rank = lane.rank.min(rank);
+        row.status = Status::new(Tone::Alert, words);
+        row.rank = row.rank.min(rank);
     }
 }
 
@@ -125,8 +134,8 @@ fn routed_queue(source: &Source<'_>, views: &[StageView], msg: MsgId) -> Option<
     views.iter().find_map(|view| {
         let producer = view.producers.iter().find(|producer| producer.id == message.producer)?;
         let mut ports = producer.wires.iter().map(|(port, _)| &view.ports[*port]);
-        let lane = ports.find(|port| port.group == Some(message.series))?.lane?;
-        Some(view.lanes[lane].queue).filter(|queue| queue.topic == message.topic)
+        let row = ports.find(|port| port.group == Some(message.series))?.queue?;
+        Some(view.queues[row].queue).filter(|queue| queue.topic == message.topic)
     })
 }
 
@@ -134,16 +143,16 @@ fn routed_queue(source: &Source<'_>, views: &[StageView], msg: MsgId) -> Option<
 pub(crate) fn queue_headings(
     source: &Source<'_>,
     views: &[StageView],
-    lanes: &[Lane],
+    queues: &[QueueRow],
 ) -> Vec<Words> {
     let text = source.text();
-    let plain = if lanes.len() == 1 { text.queue() } else { text.queues() };
+    let plain = if queues.len() == 1 { text.queue() } else { text.queues() };
     let topic = views.first().and_then(|view| view.topic.as_ref());
     let is_only_topic = views.iter().all(|view| view.topic.as_ref() == topic);
-    let has_retries = lanes
+    let has_retries = queues
         .iter()
-        .any(|lane| lane.queue.topic != lanes[0].queue.topic && lane.strip.final_len > 0);
-    let longer = topic.filter(|_| lanes.len() > 1 && is_only_topic && !has_retries).into_iter();
+        .any(|queue| queue.queue.topic != queues[0].queue.topic && queue.strip.final_len > 0);
+    let longer = topic.filter(|_| queues.len() > 1 && is_only_topic && !has_retries).into_iter();
     let longer = longer.flat_map(|topic| [text.queues_of(&topic.name), text.topic(&topic.name)]);
     headings(source, views, longer.collect(), plain)
 }
@@ -182,7 +191,7 @@ pub(super) fn viewers(source: &Source<'_>, views: &[StageView]) -> Option<String
 
     // In the order of the queues.
     let mut shown: Vec<_> = shown.collect();
-    shown.order_by_key(|(_, view)| view.lanes.first().map(|lane| lane.queue.topic));
+    shown.order_by_key(|(_, view)| view.queues.first().map(|queue| queue.queue.topic));
     let mut groups: Vec<String> = shown
         .into_iter()
         .filter_map(|(_, view)| Some(source.display_name(&view.group.as_ref()?.name)))
@@ -191,19 +200,18 @@ pub(super) fn viewers(source: &Source<'_>, views: &[StageView]) -> Option<String
     (!groups.is_empty()).then(|| groups.join(", "))
 }
 
-fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
+fn queue(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> QueueRow {
     let mut readings = readers::readings(source, views, queue);
     let most_readers = readings.len();
     readers::retain_joined(source, &mut readings);
     let readers = readers::readers(source, &readings);
     let brokers_view = readers::brokers_view(source, &readers, queue);
-    let (view, lane) = readings[0];
+    let (view, row) = readings[0];
 
     // The last slot lies beyond a gap if some are hidden.
-    let slots =
-        &lane.slots[..lane.slots.len() - usize::from(lane.hidden > 0).min(lane.slots.len())];
+    let slots = &row.slots[..row.slots.len() - usize::from(row.hidden > 0).min(row.slots.len())];
     let (group, event) = (group_of(view), source.world.event());
-    let is_held_back = matches!(lane.lock, LockView::Block { .. }) && source.blocks_queue();
+    let is_held_back = matches!(row.lock, LockView::Block { .. }) && source.blocks_queue();
     let cached = group.zip(slots.last()).map_or_else(Vec::new, |(group, last)| {
         caches::cached_offsets(source, group, queue, last.offset)
     });
@@ -223,18 +231,18 @@ fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
         Chip { is_offline: source.is_offline(queue.broker), ..source.chip(&slot.name, state) }
     };
     let chips = slots.iter().map(chip).collect();
-    let first = slots.first().map_or(lane.max, |slot| slot.offset) as usize;
-    let len = lane.max as usize;
+    let first = slots.first().map_or(row.max, |slot| slot.offset) as usize;
+    let len = row.max as usize;
     let final_len = source.outline.depth(queue).max(len);
     let mut strip =
-        Strip { chips, first, deleted: lane.min as usize, len, final_len, ..Strip::default() };
-    let (next, reset) = (lane.next as usize, lane.reset.map(|offset| offset as usize));
+        Strip { chips, first, deleted: row.min as usize, len, final_len, ..Strip::default() };
+    let (next, reset) = (row.next as usize, row.reset.map(|offset| offset as usize));
     let named = source.cue.messages().find_map(|msg| strip.position(msg));
     strip.anchor = named.or(reset).or(brokers_view.filter(|_| readers.len() == 1)).unwrap_or(next);
     if brokers_view.is_some() {
         readers::show_stored(source, queue, &readers, &mut strip);
     }
-    let is_arriving = |leg: &&Leg| leg.to == Station::Queue { queue, offset: lane.max };
+    let is_arriving = |leg: &&Leg| leg.to == Station::Queue { queue, offset: row.max };
     strip.expect(source.legs.iter().filter(is_arriving).count());
 
     let rank = source.cue.rank(|target| match target {
@@ -244,79 +252,85 @@ fn lane(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Lane {
     });
     let is_stalled = readers.iter().any(|reader| reader.is_stalled);
     let usual = if final_len > 0 { IN_USE } else { UNUSED };
-    let has_routes = !view.ports.is_empty() && view.lanes.iter().filter(|l| !l.retry).count() > 1;
+    let has_routes = !view.ports.is_empty() && view.queues.iter().filter(|l| !l.retry).count() > 1;
     let writes = |producer: &&lockstep_view::stage::ProducerView| {
-        !lane.retry && (producer.portless || !has_routes && !producer.wires.is_empty())
+        !row.retry && (producer.portless || !has_routes && !producer.wires.is_empty())
     };
     let producers: Vec<ProducerId> = view.producers.iter().filter(writes).map(|p| p.id).collect();
-    let pull = group.and_then(|group| pull_position(source, group, lane));
+    let pull = group.and_then(|group| pull_position(source, group, row));
     let committed = group.and_then(|group| source.system().serving(queue).committed(group, queue));
-    let holder = match (&lane.lock, &lane.rows[..]) {
+    let holder = match (&row.lock, &row.rows[..]) {
         (LockView::Held { owner, .. }, _) => Some(*owner),
         (_, [only]) => Some(only.client),
         _ => None,
     };
 
-    let built = Lane {
+    let built = QueueRow {
         queue,
-        names: vec![source.stage_text().lane(lane).into()],
+        names: vec![source.stage_text().queue(row).into()],
         committed: committed.map(|offset| offset.max(0) as usize),
-        lag: lag(source, lane, group, committed),
+        lag: lag(source, row, group, committed),
         holder,
         group,
-        title: source.stage_text().lane(lane).to_owned(),
+        title: source.stage_text().queue(row).to_owned(),
         status: match brokers_view {
-            Some(_) if lane.up && lane.reset.is_none() && lane.max > 0 => {
-                brokers_status(source, lane, &readers, pull)
+            Some(_) if row.up && row.reset.is_none() && row.max > 0 => {
+                brokers_status(source, row, &readers, pull)
             }
-            _ => status(source, lane, group, pull),
+            _ => status(source, row, group, pull),
         },
         strip,
         next,
         reset,
         pull: pull.map(|offset| offset as usize),
         flag: None,
-        has_offset: group.is_none_or(|group| has_offset(source, group, lane)),
+        has_offset: group.is_none_or(|group| has_offset(source, group, row)),
         is_stalled,
         is_busy: len > 0 || source.outline.received(queue) > 0,
-        is_removed: !lane.retry && !lane.writable,
+        is_removed: !row.retry && !row.writable,
         is_held_back,
         is_only_delayed: source.outline.is_only_delayed(queue),
         producers,
         readers,
         most_readers,
         brokers_view,
-        rank: rank.unwrap_or(if is_stalled || !lane.up { TROUBLED } else { usual }),
+        rank: rank.unwrap_or(if is_stalled || !row.up { TROUBLED } else { usual }),
     };
-    Lane { flag: flag::flag(source, &built, source.stage_text().limits(lane).is_some()), ..built }
+    QueueRow {
+        flag: flag::flag(source, &built, source.stage_text().limits(row).is_some()),
+        ..built
+    }
 }
 
 /// Returns the lag and the processed messages that await a commit, unless something else matters more.
 fn lag(
     source: &Source<'_>,
-    lane: &LaneView,
+    queue: &QueueView,
     group: Option<GroupId>,
     committed: Option<i64>,
 ) -> Status {
     let stage = source.stage_text();
     let Some(group) = group else {
-        return Status::new(Tone::Quiet, [stored(source, lane), (lane.max - lane.min).to_string()]);
+        return Status::new(
+            Tone::Quiet,
+            [stored(source, queue), (queue.max - queue.min).to_string()],
+        );
     };
-    if let Some(offset) = lane.reset {
+    if let Some(offset) = queue.reset {
         return Status::new(Tone::Alert, [stage.reset(&offset.to_string())]);
     }
 
-    let unprocessed = source.lag(group, lane.queue);
+    let unprocessed = source.lag(group, queue.queue);
     let lag = source.text().lag(unprocessed);
 
     // Broadcasting consumers keep their offsets themselves.
     let broadcasts = source.world.shared.names.group_broadcasts(group);
-    let broker_lag = lane.max - committed.unwrap_or(0).max(lane.min);
+    let broker_lag = queue.max - committed.unwrap_or(0).max(queue.min);
     let uncommitted = if broadcasts { 0 } else { broker_lag - unprocessed };
 
-    let is_stalled = source.stall(Some(group), lane.queue).is_some();
+    let is_stalled = source.stall(Some(group), queue.queue).is_some();
     let tone = if is_stalled { Tone::Waiting } else { Tone::Quiet };
-    match stage.limits(lane) {
+    match stage.limits(queue) {
         Some(note) => Status::new(tone, [stage.joined(note, &lag), note.to_owned()]),
         None if uncommitted > 0 => Status::new(
             tone,
@@ -328,25 +342,25 @@ fn lag(
 
 /// Returns the offset from which the queue's consumer pulls next, if it is not the consumer offset,
 /// and the step is about it or the consumer skips a message.
-fn pull_position(source: &Source<'_>, group: GroupId, lane: &LaneView) -> Option<i64> {
+fn pull_position(source: &Source<'_>, group: GroupId, queue: &QueueView) -> Option<i64> {
     let parts = source.cue.parts;
-    let offset = source.system().owners(group, lane.queue).next()?.pull_offset(lane.queue)?;
-    let skips = lane.slots.iter().any(|s| s.offset == lane.next && s.state == SlotState::Passed);
+    let offset = source.system().owners(group, queue.queue).next()?.pull_offset(queue.queue)?;
+    let skips = queue.slots.iter().any(|s| s.offset == queue.next && s.state == SlotState::Passed);
     let is_wanted = parts.offsets && (parts.pulls || skips);
-    (is_wanted && offset >= 0 && offset != lane.next).then_some(offset)
+    (is_wanted && offset >= 0 && offset != queue.next).then_some(offset)
 }
 
 /// Whether a consumer group has an offset for a queue, or is consuming it from offset 0.
-fn has_offset(source: &Source<'_>, group: GroupId, lane: &LaneView) -> bool {
+fn has_offset(source: &Source<'_>, group: GroupId, queue: &QueueView) -> bool {
     // Each broadcasting consumer has an offset of its own.
     if source.world.shared.names.group_broadcasts(group) {
         return false;
     }
 
-    let broker = source.system().broker(lane.queue.broker);
-    lane.next != lane.min
-        || broker.committed(group, lane.queue).is_some()
-        || lane.min == 0 && source.system().members(group).next().is_some()
+    let broker = source.system().broker(queue.queue.broker);
+    queue.next != queue.min
+        || broker.committed(group, queue.queue).is_some()
+        || queue.min == 0 && source.system().members(group).next().is_some()
 }
 
 /// Whether a queue delivers nothing.
@@ -363,35 +377,36 @@ fn was_discarded_by_client(
         && source.past.has_client_filtered(queue, slot.offset)
 }
 
-fn is_stopped(source: &Source<'_>, group: Option<GroupId>, lane: &LaneView) -> bool {
-    let stall = source.stall(group, lane.queue);
+fn is_stopped(source: &Source<'_>, group: Option<GroupId>, queue: &QueueView) -> bool {
+    let stall = source.stall(group, queue.queue);
     stall.is_some_and(|kind| source.blocks_queue() || kind == StallKind::Unserved)
 }
 
 fn status(
     source: &Source<'_>,
-    lane: &LaneView,
+    queue: &QueueView,
     group: Option<GroupId>,
     pull: Option<i64>,
 ) -> Status {
     let (text, stage) = (source.text(), source.stage_text());
     let is_taken = |slot: &&SlotView| slot.state == SlotState::Away || slot.state.is_over();
-    let taken = lane.slots.iter().filter(|slot| slot.offset >= lane.next).filter(is_taken).count();
-    let is_busy = lane
+    let taken =
+        queue.slots.iter().filter(|slot| slot.offset >= queue.next).filter(is_taken).count();
+    let is_busy = queue
         .slots
         .iter()
         .any(|slot| matches!(slot.state, SlotState::Away | SlotState::Invisible { .. }));
-    let waiting = ((lane.max - lane.next.max(lane.min)) as usize).saturating_sub(taken);
-    let owners = group.map(|group| owners(source, group, lane.queue)).unwrap_or_default();
+    let waiting = ((queue.max - queue.next.max(queue.min)) as usize).saturating_sub(taken);
+    let owners = group.map(|group| owners(source, group, queue.queue)).unwrap_or_default();
     let members_disagree = group.is_some_and(|group| {
         source.world.mixed_strategies(group).is_some()
             || source.world.same_client_id(group).is_some()
     });
-    let is_unassigned = members_disagree && lane.rows.is_empty();
+    let is_unassigned = members_disagree && queue.rows.is_empty();
 
-    let (tone, words) = match (lane.up, lane.reset, waiting) {
+    let (tone, words) = match (queue.up, queue.reset, waiting) {
         (false, ..) => {
-            let note = slaves::read_elsewhere(source, lane.queue);
+            let note = slaves::read_elsewhere(source, queue.queue);
             let long = note.map(|note| stage.joined(stage.down(), &note));
             return Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]));
         }
@@ -403,26 +418,26 @@ fn status(
             vec![source.diagram_text().owned_by(&owners.join(", ")), owners.join(", ")],
         ),
         _ if is_unassigned => (Tone::Waiting, vec![source.diagram_text().unassigned().to_owned()]),
-        _ if lane.max == 0 => (Tone::Quiet, vec![text.empty().to_owned()]),
-        _ if group.is_none() => (Tone::Quiet, vec![stored(source, lane)]),
-        (.., 0) if is_busy && is_stopped(source, group, lane) => {
+        _ if queue.max == 0 => (Tone::Quiet, vec![text.empty().to_owned()]),
+        _ if group.is_none() => (Tone::Quiet, vec![stored(source, queue)]),
+        (.., 0) if is_busy && is_stopped(source, group, queue) => {
             (Tone::Waiting, vec![text.stalled_briefly().to_owned()])
         }
         (.., 0) if is_busy => (Tone::Quiet, Vec::new()),
         (.., 0) => (Tone::Quiet, vec![text.up_to_date().to_owned()]),
-        _ if is_stopped(source, group, lane) => {
+        _ if is_stopped(source, group, queue) => {
             (Tone::Waiting, vec![text.stalled_with(waiting), text.waiting(waiting)])
         }
         _ => (Tone::Quiet, vec![text.waiting(waiting)]),
     };
-    if let Some(note) = stage.limits(lane) {
+    if let Some(note) = stage.limits(queue) {
         let joined = words.iter().map(|words| stage.joined(note, words));
         return Status::new(tone, joined.chain([note.to_owned()]));
     }
-    if let Some(group) = group.filter(|_| source.cue.parts.offsets && lane.max > 0) {
-        return Status::new(tone, offsets(source, group, lane, pull));
+    if let Some(group) = group.filter(|_| source.cue.parts.offsets && queue.max > 0) {
+        return Status::new(tone, offsets(source, group, queue, pull));
     }
-    invisible_time(source, lane).unwrap_or_else(|| Status::new(tone, words))
+    invisible_time(source, queue).unwrap_or_else(|| Status::new(tone, words))
 }
 
 /// Returns the names of the consumers that take a queue to be theirs alone.
@@ -433,13 +448,13 @@ fn owners(source: &Source<'_>, group: GroupId, queue: MessageQueue) -> Vec<Strin
 }
 
 /// Counts down to the end of the first invisible time, if the queue has no order block that does.
-fn invisible_time(source: &Source<'_>, lane: &LaneView) -> Option<Status> {
-    if !matches!(lane.lock, LockView::None) {
+fn invisible_time(source: &Source<'_>, queue: &QueueView) -> Option<Status> {
+    if !matches!(queue.lock, LockView::None) {
         return None;
     }
 
     // Until the broker revives a message, the projection extends its time by 1 ms.
-    let until_ms = lane.slots.iter().find_map(|slot| match slot.state {
+    let until_ms = queue.slots.iter().find_map(|slot| match slot.state {
         SlotState::Invisible { until_ms, .. } if until_ms > source.now_ms + 1 => Some(until_ms),
         _ => None,
     })?;
@@ -451,28 +466,28 @@ fn invisible_time(source: &Source<'_>, lane: &LaneView) -> Option<Status> {
 }
 
 /// Counts the messages that are not deleted.
-fn stored(source: &Source<'_>, lane: &LaneView) -> String {
-    source.stage_text().stored(&(lane.max - lane.min).to_string())
+fn stored(source: &Source<'_>, queue: &QueueView) -> String {
+    source.stage_text().stored(&(queue.max - queue.min).to_string())
 }
 
 /// Returns the status of a queue that shows only what the broker knows.
 fn brokers_status(
     source: &Source<'_>,
-    lane: &LaneView,
+    queue: &QueueView,
     readers: &[Reader],
     pull: Option<i64>,
 ) -> Status {
     let (text, stage) = (source.text(), source.stage_text());
-    let [reader] = readers else { return Status::new(Tone::Quiet, [stored(source, lane)]) };
+    let [reader] = readers else { return Status::new(Tone::Quiet, [stored(source, queue)]) };
     if source.world.shared.names.group_broadcasts(reader.group) {
-        return Status::new(Tone::Quiet, offsets(source, reader.group, lane, pull));
+        return Status::new(Tone::Quiet, offsets(source, reader.group, queue, pull));
     }
 
-    let is_stopped = is_stopped(source, Some(reader.group), lane);
+    let is_stopped = is_stopped(source, Some(reader.group), queue);
     let note = match (pull, reader.committed) {
         (Some(offset), _) => Some(text.next_pull(offset)),
         _ if is_stopped => Some(text.stalled_briefly().to_owned()),
-        (_, Some(offset)) if offset as i64 == lane.next => Some(text.lag(lane.lag())),
+        (_, Some(offset)) if offset as i64 == queue.next => Some(text.lag(queue.lag())),
         _ => None,
     };
 
@@ -482,13 +497,21 @@ fn brokers_status(
 }
 
 /// Returns the consumer offset with the pull position or the lag, longest form first.
-fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i64>) -> Vec<String> {
-    let (text, stage, next) = (source.text(), source.stage_text(), lane.next.to_string());
+fn offsets(
+    source: &Source<'_>,
+    group: GroupId,
+    queue: &QueueView,
+    pull: Option<i64>,
+) -> Vec<String> {
+    let (text, stage, next) = (source.text(), source.stage_text(), queue.next.to_string());
     if source.world.shared.names.group_broadcasts(group) {
-        return vec![source.diagram_text().offsets_in_consumers().to_owned(), stored(source, lane)];
+        return vec![
+            source.diagram_text().offsets_in_consumers().to_owned(),
+            stored(source, queue),
+        ];
     }
 
-    let has_offset = has_offset(source, group, lane);
+    let has_offset = has_offset(source, group, queue);
     let names = if has_offset {
         vec![text.consumer_offset(&next), text.offset(&next)]
     } else {
@@ -497,9 +520,9 @@ fn offsets(source: &Source<'_>, group: GroupId, lane: &LaneView, pull: Option<i6
 
     // The lessons about offsets teach the lag as the distance to the maximum offset.
     let lag =
-        text.lag(if source.cue.is_lesson { lane.lag() } else { source.lag(group, lane.queue) });
+        text.lag(if source.cue.is_lesson { queue.lag() } else { source.lag(group, queue.queue) });
     let stalled =
-        is_stopped(source, Some(group), lane).then(|| stage.joined(&lag, text.stalled_briefly()));
+        is_stopped(source, Some(group), queue).then(|| stage.joined(&lag, text.stalled_briefly()));
     let notes = match pull {
         Some(offset) => vec![text.next_pull(offset), text.next_pull_briefly(offset)],
         None if has_offset => stalled.into_iter().chain([lag]).collect(),

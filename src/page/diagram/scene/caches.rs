@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_view::itinerary::Station;
-use lockstep_view::stage::{LaneView, SlotState, StageView};
+use lockstep_view::stage::{QueueView, SlotState, StageView};
 
 use super::{Chip, Source, Task};
 use crate::state::message::MessageState;
@@ -45,21 +45,21 @@ pub(super) fn caches(
             |from| matches!(from, Station::Consumer { client, .. } if client == consumer.id),
         )
     };
-    let cache = |lane: &LaneView| {
+    let cache = |queue: &QueueView| {
         let is_waiting = |(_, msg): &(i64, MsgId)| !is_in_task(*msg) && !is_leaving(*msg);
-        let mut waiting = consumer.waiting(lane.queue).filter(is_waiting);
+        let mut waiting = consumer.waiting(queue.queue).filter(is_waiting);
         let first = waiting.by_ref().take(MAX_CHIPS);
-        let chips: Vec<Chip> = first.map(|one| chip(source, consumer.id, lane, one)).collect();
-        Cache { queue: lane.queue, len: chips.len() + waiting.count(), chips }
+        let chips: Vec<Chip> = first.map(|one| chip(source, consumer.id, queue, one)).collect();
+        Cache { queue: queue.queue, len: chips.len() + waiting.count(), chips }
     };
-    views.iter().flat_map(|view| &view.lanes).map(cache).filter(|cache| cache.len > 0).collect()
+    views.iter().flat_map(|view| &view.queues).map(cache).filter(|cache| cache.len > 0).collect()
 }
 
-fn chip(source: &Source<'_>, id: ClientId, lane: &LaneView, (offset, msg): (i64, MsgId)) -> Chip {
+fn chip(source: &Source<'_>, id: ClientId, queue: &QueueView, (offset, msg): (i64, MsgId)) -> Chip {
     let is_starting = source.legs.iter().any(|leg| {
         leg.msg == msg && matches!(leg.to, Station::Consumer { client, .. } if client == id)
     });
-    let slot = lane.slots.iter().find(|slot| slot.offset == offset);
+    let slot = queue.slots.iter().find(|slot| slot.offset == offset);
 
     let state = match slot.map(|slot| slot.state) {
         _ if is_starting => MessageState::HandedOn,

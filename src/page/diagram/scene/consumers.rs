@@ -7,12 +7,12 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::itinerary::Station;
 use lockstep_view::stage::{
-    ConsumerKind, HeldView, HoldState, HoldView, Idle, LaneView, LockView, RowState, StageView,
+    ConsumerKind, HeldView, HoldState, HoldView, Idle, LockView, QueueView, RowState, StageView,
     TokenLocation, TokenState, TokenView,
 };
 
 use super::{
-    by_group, caches, group_of, local_offset, receives, settings, Consumer, Lane, Link, Sign,
+    by_group, caches, group_of, local_offset, receives, settings, Consumer, Link, QueueRow, Sign,
     Source, Status, Target, Task, Tone, IN_USE, TROUBLED, UNUSED,
 };
 use crate::diagram::motion::MotionText;
@@ -28,7 +28,11 @@ const MAX_THREADS: usize = 12;
 pub(super) const MIN_COUNTDOWN_MS: Ms = 200;
 
 /// Returns the consumers of the projected groups, including those that start later.
-pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Consumer> {
+pub(crate) fn consumers(
+    source: &Source<'_>,
+    views: &[StageView],
+    queues: &[QueueRow],
+) -> Vec<Consumer> {
     let world = source.furthest_world();
 
     let mut all = Vec::new();
@@ -42,13 +46,13 @@ pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]
             }
         }
         let views: Vec<&StageView> = views.iter().filter(|v| group_of(v) == Some(group)).collect();
-        let builder = Builder { source, group, views: &views, lanes };
+        let builder = Builder { source, group, views: &views, queues };
         all.extend(by_name.into_iter().map(|(name, ids)| builder.consumer(name, ids)));
     }
     if source.cue.playground.is_some() {
         // The playground's stepper adds and removes consumers.
         all.retain(|consumer| {
-            let has_queue = lanes.iter().any(|lane| consumer.holds(lane));
+            let has_queue = queues.iter().any(|queue| consumer.holds(queue));
             let mut chips = consumer.tasks.iter().filter_map(Task::chip);
             let is_working =
                 chips.any(|chip| matches!(chip.state, MessageState::Processing { .. }));
@@ -64,7 +68,7 @@ struct Builder<'a> {
     source: &'a Source<'a>,
     group: GroupId,
     views: &'a [&'a StageView],
-    lanes: &'a [Lane],
+    queues: &'a [QueueRow],
 }
 
 impl Builder<'_> {
@@ -124,7 +128,7 @@ impl Builder<'_> {
         // Before the run starts, no queue has been assigned to anybody.
         let has_no_queue =
             status == Some(Liveness::Running) && tasks.is_empty() && source.now_ms > 0;
-        let mut locks = self.used_lanes().map(|(_, lane)| &lane.lock);
+        let mut locks = self.used_queues().map(|(_, row)| &row.lock);
         let has_lock =
             locks.any(|lock| matches!(lock, LockView::Held { owner, .. } if Some(*owner) == id));
         let usual = match (has_crashed, has_lock) {
@@ -149,7 +153,7 @@ impl Builder<'_> {
             has_cache_row: !caches.is_empty() || needs_cache_row,
             caches,
             local_offset: process
-                .and_then(|own| local_offset::local_offset(source, own, self.lanes)),
+                .and_then(|own| local_offset::local_offset(source, own, self.queues)),
             has_offset_line: local_offset::is_reserved(source, self.group),
             has_threads: by_thread && !is_pop,
             has_queue_tasks: !by_thread && !is_pop,
@@ -226,30 +230,30 @@ impl Builder<'_> {
             Sign::Message(chip) => self.source.cue.rank(|t| t.message() == Some(chip.name.msg)),
             _ => None,
         };
-        let lanes = self.lanes.iter().filter(|lane| task.sources.contains(&lane.queue));
+        let queues = self.queues.iter().filter(|row| task.sources.contains(&row.queue));
         // The task to which a token travels has to be drawn already.
         let is_starting = |queue| id.is_some_and(|id| self.source.is_between_calls(id, queue));
         let is_idle = task.link == Link::Idle && !task.queue().is_some_and(is_starting);
-        let of_lane = if is_idle { None } else { lanes.map(|lane| lane.rank).min() };
+        let of_queue = if is_idle { None } else { queues.map(|row| row.rank).min() };
         let alert = (task.note.tone == Tone::Alert).then_some(TROUBLED);
-        [named, of_lane.map(|rank| rank + 1), alert]
+        [named, of_queue.map(|rank| rank + 1), alert]
             .into_iter()
             .flatten()
             .fold(IN_USE + 2, u32::min)
     }
 
     /// Returns the queues that receive messages, each with its view.
-    fn used_lanes(&self) -> impl Iterator<Item = (&StageView, &LaneView)> {
-        let all = self.views.iter().flat_map(|view| view.lanes.iter().map(move |l| (*view, l)));
-        all.filter(|(_, lane)| lane.max > 0 || self.source.outline.depth(lane.queue) > 0)
+    fn used_queues(&self) -> impl Iterator<Item = (&StageView, &QueueView)> {
+        let all = self.views.iter().flat_map(|view| view.queues.iter().map(move |l| (*view, l)));
+        all.filter(|(_, queue)| queue.max > 0 || self.source.outline.depth(queue.queue) > 0)
     }
 
     /// Returns the tokens in a classic consumer's listener calls, each with its queue.
     fn running(&self, id: ClientId) -> impl Iterator<Item = (&TokenView, MessageQueue)> {
         self.views.iter().flat_map(move |view| {
             view.tokens.iter().filter_map(move |token| match token.place {
-                TokenLocation::Row { lane, client, .. } if client == id => {
-                    Some((token, view.lanes[lane].queue))
+                TokenLocation::Row { queue, client, .. } if client == id => {
+                    Some((token, view.queues[queue].queue))
                 }
                 _ => None,
             })
@@ -308,8 +312,8 @@ impl Builder<'_> {
 
     fn threads(&self, client: ConsumerState<'_>) -> Vec<Task> {
         let (source, id) = (self.source, client.id);
-        let own = self.used_lanes().filter(|(_, lane)| lane.rows.iter().any(|r| r.client == id));
-        let sources: Vec<MessageQueue> = own.map(|(_, lane)| lane.queue).collect();
+        let own = self.used_queues().filter(|(_, row)| row.rows.iter().any(|r| r.client == id));
+        let sources: Vec<MessageQueue> = own.map(|(_, row)| row.queue).collect();
         let count =
             source.outline.peak_calls(id).clamp(1, MAX_THREADS).max(self.running(id).count());
         let thread = |index: usize| self.idle(source.text().thread(index + 1), sources.clone());
@@ -346,53 +350,54 @@ impl Builder<'_> {
 
     fn queues(&self, id: ClientId) -> Vec<Task> {
         let tasks: Vec<Task> =
-            self.used_lanes().filter_map(|(_, lane)| self.queue(id, lane)).collect();
+            self.used_queues().filter_map(|(_, queue)| self.queue(id, queue)).collect();
         if !tasks.is_empty() {
             return tasks;
         }
         // A queue that stays empty is shown only if the consumer has nothing else.
-        let mut lanes = self.views.iter().flat_map(|view| &view.lanes);
-        Vec::from_iter(lanes.find_map(|lane| self.queue(id, lane)))
+        let mut queues = self.views.iter().flat_map(|view| &view.queues);
+        Vec::from_iter(queues.find_map(|queue| self.queue(id, queue)))
     }
 
-    fn queue(&self, id: ClientId, lane: &LaneView) -> Option<Task> {
-        let has_lock = matches!(lane.lock, LockView::Held { owner, .. } if owner == id);
-        let state = lane.rows.iter().find(|row| row.client == id).map(|row| &row.state);
-        let is_refused = self.is_refused(id, lane);
-        let next_request_ms = self.next_lock_request_ms(id, lane);
+    fn queue(&self, id: ClientId, queue_row: &QueueView) -> Option<Task> {
+        let has_lock = matches!(queue_row.lock, LockView::Held { owner, .. } if owner == id);
+        let state = queue_row.rows.iter().find(|row| row.client == id).map(|row| &row.state);
+        let is_refused = self.is_refused(id, queue_row);
+        let next_request_ms = self.next_lock_request_ms(id, queue_row);
         // In a large system, most queues belong to other consumers.
         if state.is_none() && !has_lock && !is_refused && next_request_ms.is_none() {
             return None;
         }
 
         let (text, stage) = (self.source.text(), self.source.stage_text());
-        let name = stage.lane(lane);
+        let name = stage.queue(queue_row);
         // Queues of different brokers and topics have the same numbers.
-        let broker = &self.source.world.shared.names.brokers[lane.queue.broker.index()];
+        let broker = &self.source.world.shared.names.brokers[queue_row.queue.broker.index()];
         let names = &self.source.world.shared.names;
-        let has_namesake = |other: &Lane| {
-            other.queue.id == lane.queue.id
-                && other.queue.topic != lane.queue.topic
+        let has_namesake = |other: &QueueRow| {
+            other.queue.id == queue_row.queue.id
+                && other.queue.topic != queue_row.queue.topic
                 && names.topics[other.queue.topic.index()].usage == TopicUse::User
                 && other.is_used()
         };
         let (title, full_name) = match names.master_count() {
-            ..=1 if !lane.retry && self.lanes.iter().any(has_namesake) => {
-                let full_name = format!("{} {name}", names.topics[lane.queue.topic.index()].name);
+            ..=1 if !queue_row.retry && self.queues.iter().any(has_namesake) => {
+                let full_name =
+                    format!("{} {name}", names.topics[queue_row.queue.topic.index()].name);
                 (full_name.clone(), full_name)
             }
             ..=1 => (text.serves(name), name.to_owned()),
             _ => (stage.joined(name, broker), format!("{broker} {name}")),
         };
         let is_stopping = self.source.system().consumer(id).liveness == Liveness::Stopping;
-        let mut task = self.idle(title, vec![lane.queue]);
+        let mut task = self.idle(title, vec![queue_row.queue]);
         let mut wait = |note: &str, link| {
             (task.title, task.sign, task.link) = (text.waits_for(&full_name), Sign::Waiting, link);
             task.note = Status::new(Tone::Waiting, [note]);
         };
         match state {
             Some(RowState::Handling { .. }) => {
-                let mut own = self.running(id).filter(|(_, queue)| *queue == lane.queue);
+                let mut own = self.running(id).filter(|(_, queue)| *queue == queue_row.queue);
                 if let Some((token, queue)) = own.next() {
                     self.occupy(&mut task, token, queue);
                     if let others @ 1.. = own.count() {
@@ -400,7 +405,7 @@ impl Builder<'_> {
                     }
                     self.name_call(&mut task, id, token, queue);
                 }
-                if self.source.system().consumer(id).pull_offset(lane.queue).is_none() {
+                if self.source.system().consumer(id).pull_offset(queue_row.queue).is_none() {
                     task.title = if has_lock { text.gives_up(name) } else { text.gave_up(name) };
                     if !has_lock {
                         task.link = Link::Stopped;
@@ -459,22 +464,22 @@ impl Builder<'_> {
     }
 
     /// Whether a consumer still wants a lock that it was refused, and the same owner still has it.
-    fn is_refused(&self, id: ClientId, lane: &LaneView) -> bool {
-        let LockView::Held { owner, .. } = lane.lock else { return false };
-        let Some(refusal) = self.source.past.lock_refusal(id, lane.queue) else { return false };
+    fn is_refused(&self, id: ClientId, queue: &QueueView) -> bool {
+        let LockView::Held { owner, .. } = queue.lock else { return false };
+        let Some(refusal) = self.source.past.lock_refusal(id, queue.queue) else { return false };
 
         // A rebalance does not ask for the lock of a queue that the consumer already has.
-        let has_queue = lane.rows.iter().any(|row| row.client == id);
+        let has_queue = queue.rows.iter().any(|row| row.client == id);
         refusal.owner == owner && (has_queue || !refusal.is_outdated)
     }
 
     /// Returns the time of a consumer's next rebalance, if its last one was refused a lock that is now free.
-    fn next_lock_request_ms(&self, id: ClientId, lane: &LaneView) -> Option<Ms> {
-        if !matches!(lane.lock, LockView::Free) {
+    fn next_lock_request_ms(&self, id: ClientId, queue: &QueueView) -> Option<Ms> {
+        if !matches!(queue.lock, LockView::Free) {
             return None;
         }
 
-        let refusal = self.source.past.lock_refusal(id, lane.queue)?;
+        let refusal = self.source.past.lock_refusal(id, queue.queue)?;
         let due_ms = self.source.system().consumer(id).next_rebalance_ms()?;
         refusal.is_of_latest_rebalance.then_some(due_ms)
     }
@@ -485,7 +490,7 @@ impl Builder<'_> {
         let holds = holds.enumerate().filter_map(|(index, hold)| self.hold(id, index, hold));
         let mut tasks: Vec<Task> = holds.collect();
         if tasks.is_empty() {
-            let sources = self.used_lanes().map(|(_, lane)| lane.queue).collect();
+            let sources = self.used_queues().map(|(_, queue)| queue.queue).collect();
             tasks.push(self.idle(String::new(), sources));
         }
         tasks

@@ -5,7 +5,7 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::runtime::names::TopicUse;
 
-use super::{Consumer, Lane, Shelf, Source};
+use super::{Consumer, QueueRow, Shelf, Source};
 use crate::diagram::outline::Outline;
 
 /// Further calls of one consumer at the same time do not make the tokens smaller.
@@ -44,7 +44,7 @@ pub(crate) struct Work {
 impl Extent {
     pub(super) fn of(
         source: &Source<'_>,
-        lanes: &[Lane],
+        rows: &[QueueRow],
         consumers: &[Consumer],
         shelves: &[Shelf],
     ) -> Self {
@@ -53,9 +53,9 @@ impl Extent {
         let names = &source.furthest_world().shared.names;
         let masters = names.master_count();
 
-        let queues = queues(source, lanes);
+        let queues = queues(source, rows);
         let foreseen = queues.iter().filter(|queue| outline.depth(**queue) > 0).count();
-        let used_queues = foreseen.max(lanes.iter().filter(|lane| lane.is_used()).count());
+        let used_queues = foreseen.max(rows.iter().filter(|row| row.is_used()).count());
 
         let occupied = shelves.iter().filter(|shelf| shelf.strip.len > 0).count();
         let peak = outline.peak_levels + usize::from(outline.has_half_messages);
@@ -70,11 +70,11 @@ impl Extent {
             slaves: names.brokers.len() - masters,
             proxies: if has_proxy { nodes.proxies().count() } else { 0 },
             used_queues,
-            empty_queues: queues.len().max(lanes.len()) - used_queues,
+            empty_queues: queues.len().max(rows.len()) - used_queues,
             shelves: peak.max(occupied).min(shelves.len()),
             consumers: consumers.len(),
             work: Work::of(source, consumers, used_queues),
-            readers: lanes.iter().map(|lane| lane.most_readers).max().unwrap_or(0),
+            readers: rows.iter().map(|row| row.most_readers).max().unwrap_or(0),
             has_host_fault: outline.has_broker_outage
                 || outline.has_proxy_outage
                 || outline.has_disk_use,
@@ -135,13 +135,11 @@ impl Work {
 }
 
 /// Returns the queues that are drawn at some time of the run.
-fn queues(source: &Source<'_>, lanes: &[Lane]) -> Vec<MessageQueue> {
+fn queues(source: &Source<'_>, rows: &[QueueRow]) -> Vec<MessageQueue> {
     let names = &source.furthest_world().shared.names;
     let shows_all = source.shows_all();
-    let has_topic =
-        |topic| shows_all || lanes.first().is_some_and(|lane| lane.queue.topic == topic);
-    let has_group =
-        |group| shows_all || lanes.first().is_some_and(|lane| lane.group == Some(group));
+    let has_topic = |topic| shows_all || rows.first().is_some_and(|row| row.queue.topic == topic);
+    let has_group = |group| shows_all || rows.first().is_some_and(|row| row.group == Some(group));
 
     let mut queues = Vec::new();
     for (index, config) in names.topics.iter().enumerate() {

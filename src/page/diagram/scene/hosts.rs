@@ -6,7 +6,7 @@ use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::stage::StageView;
 
-use super::{broker, slaves, Lane, Source, Status, Tone};
+use super::{broker, slaves, QueueRow, Source, Status, Tone};
 use crate::diagram::text::type_name;
 
 /// A master or a proxy.
@@ -22,7 +22,7 @@ pub(crate) struct Host {
 }
 
 /// Returns the masters, in the order in which clients sort their queues.
-pub(super) fn brokers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Host> {
+pub(super) fn brokers(source: &Source<'_>, views: &[StageView], queues: &[QueueRow]) -> Vec<Host> {
     let names = &source.world.shared.names;
     let mut masters: Vec<BrokerId> = names.masters().collect();
     masters.order_by_key(|id| names.brokers[id.index()].as_str());
@@ -32,7 +32,7 @@ pub(super) fn brokers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) 
         Host {
             id: ActionTarget::Broker(id),
             name: source.display_name(&names.brokers[id.index()]),
-            status: if is_up { role(source, views, id) } else { outage(source, lanes, id) },
+            status: if is_up { role(source, views, id) } else { outage(source, queues, id) },
             is_up,
             forwards_sends: false,
             forwards_receives: false,
@@ -91,10 +91,10 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
     Status::new(tone, long.chain([disk.clone()]))
 }
 
-fn outage(source: &Source<'_>, lanes: &[Lane], id: BrokerId) -> Status {
+fn outage(source: &Source<'_>, queues: &[QueueRow], id: BrokerId) -> Status {
     let stage = source.stage_text();
-    let mut own = lanes.iter().filter(|lane| lane.queue.broker == id);
-    let reads = own.clone().find_map(|lane| slaves::read_elsewhere(source, lane.queue));
+    let mut own = queues.iter().filter(|queue| queue.queue.broker == id);
+    let reads = own.clone().find_map(|queue| slaves::read_elsewhere(source, queue.queue));
     let failover = reads.or_else(|| slaves::offsets_elsewhere(source, own.next()?.queue));
     let long = failover.map(|note| stage.joined(stage.down(), &note));
     Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]))

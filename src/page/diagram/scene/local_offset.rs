@@ -2,38 +2,42 @@
 
 use lockstep_sim::base::ids::GroupId;
 
-use super::{Lane, Source, Status, Tone};
+use super::{QueueRow, Source, Status, Tone};
 use crate::state::system::ConsumerState;
 
 /// Returns a consumer's offset in its most relevant queue that shows only the broker's view.
 pub(super) fn local_offset(
     source: &Source<'_>,
     consumer: ConsumerState<'_>,
-    lanes: &[Lane],
+    queues: &[QueueRow],
 ) -> Option<Status> {
     if consumer.has_ended() || !commits_offsets(consumer) {
         return None;
     }
 
-    let own = lanes.iter().filter(|lane| lane.is_used() && consumer.has_queue(lane.queue));
+    let own = queues.iter().filter(|queue| queue.is_used() && consumer.has_queue(queue.queue));
     let has_several = own.clone().count() > 1;
-    let (lane, offset) = own
-        .filter_map(|lane| Some((lane, private_offset(source, consumer, lane)?)))
-        .min_by_key(|(lane, _)| lane.rank)?;
+    let (queue, offset) = own
+        .filter_map(|queue| Some((queue, private_offset(source, consumer, queue)?)))
+        .min_by_key(|(queue, _)| queue.rank)?;
 
     let mut local = source.diagram_text().local_offset(offset);
     if has_several {
-        local = source.text().about(&lane.title, &local);
+        local = source.text().about(&queue.title, &local);
     }
     Some(Status::new(Tone::Waiting, [local, source.text().offset(&offset.to_string())]))
 }
 
 /// Returns a consumer's local offset, if the broker does not have it and the step shows that.
-fn private_offset(source: &Source<'_>, consumer: ConsumerState<'_>, lane: &Lane) -> Option<i64> {
-    lane.brokers_view?;
-    let local = consumer.local_offset(lane.queue)?;
-    let differs = lane.reader(consumer.group)?.committed.unwrap_or(0) != local as usize;
-    (consumer.is_partitioned_from(lane.queue.broker) || differs && source.cue.parts.offsets)
+fn private_offset(
+    source: &Source<'_>,
+    consumer: ConsumerState<'_>,
+    queue: &QueueRow,
+) -> Option<i64> {
+    queue.brokers_view?;
+    let local = consumer.local_offset(queue.queue)?;
+    let differs = queue.reader(consumer.group)?.committed.unwrap_or(0) != local as usize;
+    (consumer.is_partitioned_from(queue.queue.broker) || differs && source.cue.parts.offsets)
         .then_some(local)
 }
 

@@ -1,18 +1,18 @@
 //! The lock of a consumer group on a queue, or the order block of POP.
 
-use lockstep_view::stage::{LaneView, LockView, StageView};
+use lockstep_view::stage::{LockView, QueueView, StageView};
 
 use super::{group_of, Lock, Source, Status, Tone, Words};
 
-pub(super) fn lock(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Option<Lock> {
+pub(super) fn lock(source: &Source<'_>, view: &StageView, queue: &QueueView) -> Option<Lock> {
     let group = group_of(view)?;
-    let lock = &lane.lock;
+    let lock = &queue.lock;
     let is_order_block = matches!(lock, LockView::Open | LockView::Block { .. });
     let text = source.text();
     let (lease, owner, note) = match lock {
         LockView::None => return None,
         LockView::Free | LockView::Open => {
-            let is_served = source.system().serving(lane.queue).serves_lock(lane.queue);
+            let is_served = source.system().serving(queue.queue).serves_lock(queue.queue);
             let words = match is_served {
                 _ if is_order_block => Vec::new(),
                 true => vec![text.lock_free()],

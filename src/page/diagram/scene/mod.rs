@@ -108,8 +108,8 @@ impl Scene {
         let views = source.views();
         let unstored = source.unstored();
         let states = node_states::NodeStates::of(source, &views);
-        let lanes = states.lanes(&unstored);
-        let consumers = states.consumers(&lanes);
+        let queues = states.queues(&unstored);
+        let consumers = states.consumers(&queues);
         let routes = producers::routes(source, &views, &unstored);
         let program = &source.scenario.program;
         let beats = program.beats.iter().map(|beat| beat.at_ms);
@@ -131,15 +131,15 @@ impl Scene {
             inside: None,
             group: views.first().and_then(group_of),
             group_name,
-            routing_cells: routing::cells(source, &routes, &lanes),
+            routing_cells: routing::cells(source, &routes, &queues),
             topic_tabs: tabs::topics(source, &views),
             group_tabs: tabs::groups(source, &views),
-            extent: Extent::of(source, &lanes, &consumers, &shelves),
-            brokers: hosts::brokers(source, &views, &lanes),
+            extent: Extent::of(source, &queues, &consumers, &shelves),
+            brokers: hosts::brokers(source, &views, &queues),
             proxies: hosts::proxies(source, &views),
-            send_path: SendPath::of(source, &routes, &lanes),
+            send_path: SendPath::of(source, &routes, &queues),
             shows_transit,
-            queue_headings: broker::queue_headings(source, &views, &lanes),
+            queue_headings: broker::queue_headings(source, &views, &queues),
             broker_headings: broker::broker_headings(source, &views),
             queue_view: broker::viewers(source, &views)
                 .map(|group| source.diagram_text().view_of(&group).into()),
@@ -151,8 +151,8 @@ impl Scene {
             ruler: shelves::ruler(source),
             shelves,
             dead_letters: shelves::dead_letters(source, &views),
-            slaves: slaves::slaves(source, &lanes),
-            rows: rows::rows(source, &views, &lanes, &unstored),
+            slaves: slaves::slaves(source, &queues),
+            rows: rows::rows(source, &views, &queues, &unstored),
             weak_links: groups
                 .iter()
                 .flat_map(|group| source.cue.order_marks.links(*group))
@@ -166,11 +166,11 @@ impl Scene {
                 .groups
                 .iter()
                 .any(|group| group.listener == ListenerKind::Orderly || group.pop.orderly),
-            final_lanes: source.outline.queue_total().max(lanes.len()),
+            final_queues: source.outline.queue_total().max(queues.len()),
             longest_row: source.outline.streams().map(|stream| stream.size).max().unwrap_or(0),
             events: source.outline.labels.iter().filter_map(|label| source.event(label)).collect(),
             routes,
-            lanes,
+            queues,
             consumers,
         };
         rows::mark_unfinished(source, &groups, &mut scene.rows);

@@ -54,7 +54,7 @@ pub(crate) struct Scene {
     /// The table of delay levels.
     pub ruler: Vec<Level>,
     pub shelves: Vec<Shelf>,
-    pub lanes: Vec<Lane>,
+    pub queues: Vec<QueueRow>,
     pub dead_letters: Option<Shelf>,
     pub slaves: Vec<Shelf>,
     pub consumers: Vec<Consumer>,
@@ -66,7 +66,7 @@ pub(crate) struct Scene {
     /// Whether a consumer group has locks or an order block.
     pub can_lock: bool,
     /// The number of queues at the end of the run, and the most messages in a message group.
-    pub final_lanes: usize,
+    pub final_queues: usize,
     pub longest_row: usize,
     /// Whether a producer lists its messages at some time.
     pub has_send_lists: bool,
@@ -257,7 +257,7 @@ pub(crate) enum ShelfKind {
 
 /// A queue.
 #[derive(Clone, Debug)]
-pub(crate) struct Lane {
+pub(crate) struct QueueRow {
     pub queue: MessageQueue,
     /// The first of its consumer groups that the step is about. The fields of one group are about it.
     pub group: Option<GroupId>,
@@ -410,7 +410,7 @@ pub(crate) struct Earlier {
     pub entries: Vec<(String, MessageState)>,
 }
 
-impl Lane {
+impl QueueRow {
     pub(crate) fn reader(&self, group: GroupId) -> Option<&Reader> {
         self.readers.iter().find(|reader| reader.group == group)
     }
@@ -432,8 +432,8 @@ impl Lane {
 
 impl Consumer {
     /// Whether its latest or an earlier process holds a queue.
-    pub(crate) fn holds(&self, lane: &Lane) -> bool {
-        lane.holder.is_some_and(|holder| self.ids.contains(&holder))
+    pub(crate) fn holds(&self, queue: &QueueRow) -> bool {
+        queue.holder.is_some_and(|holder| self.ids.contains(&holder))
     }
 }
 
@@ -526,12 +526,13 @@ impl Scene {
             super::Target::Entity(Subject::Message(msg)) => {
                 let shelves =
                     self.shelves.iter().chain(&self.dead_letters).map(|shelf| &shelf.strip);
-                let mut strips = self.lanes.iter().map(|lane| &lane.strip).chain(shelves);
+                let mut strips =
+                    self.queues.iter().map(|queue_row| &queue_row.strip).chain(shelves);
                 let is_in_transit = self.sending.iter().any(|one| one.chip.name.msg == msg);
                 strips.any(|strip| strip.position(msg).is_some()) || in_rows(msg) || is_in_transit
             }
             super::Target::Entity(Subject::Queue(queue) | Subject::Lock(queue)) => {
-                self.lanes.iter().any(|lane| lane.queue == queue)
+                self.queues.iter().any(|queue_row| queue_row.queue == queue)
             }
             super::Target::Entity(_) => true,
         }

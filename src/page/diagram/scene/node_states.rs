@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Party;
 use lockstep_view::stage::StageView;
 
 use super::inside::Inside;
-use super::{broker, consumers, Consumer, Lane, Scene, Source};
+use super::{broker, consumers, Consumer, QueueRow, Scene, Source};
 use crate::state::activity::Unstored;
 use crate::state::motion::Node;
 
@@ -31,26 +31,26 @@ impl<'a> NodeStates<'a> {
         Self { source, views, others }
     }
 
-    pub(super) fn lanes(&self, unstored: &[Unstored]) -> Vec<Lane> {
-        let mut lanes = broker::lanes(self.source, self.views, unstored);
+    pub(super) fn queues(&self, unstored: &[Unstored]) -> Vec<QueueRow> {
+        let mut queues = broker::queues(self.source, self.views, unstored);
         let has_queue =
             |other: &&Other<'_>| other.nodes.iter().any(|node| matches!(node, Node::Queue(_)));
 
         for other in self.others.iter().filter(has_queue) {
-            let mut own = broker::lanes(&other.source, &other.views, unstored);
-            own.retain(|lane| other.nodes.contains(&Node::Queue(lane.queue)));
-            replace(&mut lanes, own, |one, other| one.queue == other.queue);
+            let mut own = broker::queues(&other.source, &other.views, unstored);
+            own.retain(|queue| other.nodes.contains(&Node::Queue(queue.queue)));
+            replace(&mut queues, own, |one, other| one.queue == other.queue);
         }
-        lanes
+        queues
     }
 
-    pub(super) fn consumers(&self, lanes: &[Lane]) -> Vec<Consumer> {
-        let mut all = consumers::consumers(self.source, self.views, lanes);
+    pub(super) fn consumers(&self, queues: &[QueueRow]) -> Vec<Consumer> {
+        let mut all = consumers::consumers(self.source, self.views, queues);
         let has_consumer =
             |other: &&Other<'_>| other.nodes.iter().any(|node| matches!(node, Node::Consumer(_)));
 
         for other in self.others.iter().filter(has_consumer) {
-            let mut own = consumers::consumers(&other.source, &other.views, lanes);
+            let mut own = consumers::consumers(&other.source, &other.views, queues);
             own.retain(|consumer| {
                 consumer.ids.iter().any(|id| other.nodes.contains(&Node::Consumer(*id)))
             });

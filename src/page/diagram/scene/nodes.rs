@@ -20,10 +20,10 @@ pub(crate) struct Node {
 impl Scene {
     /// Returns the key, the arithmetic and the queue of a route.
     pub(super) fn steps(&self, route: &Route) -> Vec<String> {
-        let lane = self.lanes.iter().find(|lane| Some(lane.queue) == route.queue);
+        let queue = self.queues.iter().find(|queue| Some(queue.queue) == route.queue);
         let mut steps = vec![route.key.clone()];
         steps.extend(route.arithmetic.clone());
-        steps.extend(lane.map(|lane| lane.title.clone()));
+        steps.extend(queue.map(|queue| queue.title.clone()));
         steps
     }
 

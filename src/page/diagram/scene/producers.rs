@@ -199,7 +199,7 @@ pub(crate) fn routes(
     unstored: &[Unstored],
 ) -> Vec<Route> {
     let mut routes: Vec<Route> = Vec::new();
-    for view in views.iter().filter(|view| view.lanes.iter().filter(|l| !l.retry).count() > 1) {
+    for view in views.iter().filter(|view| view.queues.iter().filter(|l| !l.retry).count() > 1) {
         for (index, port) in view.ports.iter().enumerate() {
             let mut route = route(source, view, index, port);
             if source.cue.is_lesson
@@ -283,8 +283,8 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
         key: port.key.to_string(),
         rule: port.rule,
         arithmetic,
-        topic: view.lanes.iter().find(|lane| !lane.retry).unwrap_or(&view.lanes[0]).queue.topic,
-        queue: port.lane.map(|lane| view.lanes[lane].queue),
+        topic: view.queues.iter().find(|queue| !queue.retry).unwrap_or(&view.queues[0]).queue.topic,
+        queue: port.queue.map(|queue| view.queues[queue].queue),
         is_invalid: matches!((port.rule, port.index), (Rule::Remainder { n: 1.., .. }, None)),
         producers: senders.map(|producer| producer.id).collect(),
     }

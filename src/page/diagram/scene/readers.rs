@@ -6,7 +6,7 @@
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Party};
-use lockstep_view::stage::{LaneView, StageView};
+use lockstep_view::stage::{QueueView, StageView};
 
 use super::{group_of, locks, Chip, Lock, Source, Status, Strip, Tone, Words};
 use crate::state::message::{Commits, MessageState};
@@ -28,7 +28,7 @@ pub(crate) struct Reader {
 }
 
 /// A queue in the projection of one consumer group.
-pub(super) type Reading<'a> = (&'a StageView, &'a LaneView);
+pub(super) type Reading<'a> = (&'a StageView, &'a QueueView);
 
 /// Returns the projections of a queue that can be drawn. An open node has those of one group.
 pub(super) fn readings<'a>(
@@ -37,7 +37,7 @@ pub(super) fn readings<'a>(
     queue: MessageQueue,
 ) -> Vec<Reading<'a>> {
     let own =
-        |view: &'a StageView| Some((view, view.lanes.iter().find(|lane| lane.queue == queue)?));
+        |view: &'a StageView| Some((view, view.queues.iter().find(|row| row.queue == queue)?));
     let most = if source.shows_one_group() { 1 } else { views.len() };
     views.iter().filter_map(own).take(most).collect()
 }
@@ -74,12 +74,12 @@ pub(super) fn readers(source: &Source<'_>, readings: &[Reading<'_>]) -> Vec<Read
     all
 }
 
-fn reader(source: &Source<'_>, (view, lane): Reading<'_>) -> Option<Reader> {
+fn reader(source: &Source<'_>, (view, queue): Reading<'_>) -> Option<Reader> {
     let group = group_of(view)?;
     let name = source.display_name(&view.group.as_ref()?.name);
-    let committed = source.system().serving(lane.queue).committed(group, lane.queue);
+    let committed = source.system().serving(queue.queue).committed(group, queue.queue);
     let shows_lock = source.cue.parts.locks || !source.cue.is_lesson;
-    let is_stalled = source.stall(Some(group), lane.queue).is_some();
+    let is_stalled = source.stall(Some(group), queue.queue).is_some();
 
     let stage = source.stage_text();
     let mut words = vec![name.clone()];
@@ -95,7 +95,7 @@ fn reader(source: &Source<'_>, (view, lane): Reading<'_>) -> Option<Reader> {
         group,
         name,
         committed: committed.map(|offset| offset.max(0) as usize),
-        lock: shows_lock.then(|| locks::lock(source, view, lane)).flatten(),
+        lock: shows_lock.then(|| locks::lock(source, view, queue)).flatten(),
         is_stalled,
         label: words.into_iter().map(Words::from).collect(),
     })

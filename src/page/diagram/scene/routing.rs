@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::ProducerId;
 use lockstep_view::stage::Rule;
 
-use super::{Lane, Route, Source};
+use super::{QueueRow, Route, Source};
 use crate::diagram::motion::MotionText;
 use crate::i18n::number;
 
@@ -57,17 +57,21 @@ impl Route {
     }
 }
 
-pub(super) fn cells(source: &Source<'_>, routes: &[Route], lanes: &[Lane]) -> Vec<RoutingCell> {
+pub(super) fn cells(
+    source: &Source<'_>,
+    routes: &[Route],
+    queues: &[QueueRow],
+) -> Vec<RoutingCell> {
     let Some(playground) = &source.cue.playground else { return Vec::new() };
     let buttons = playground.orders.iter().zip(&playground.senders);
-    buttons.map(|(series, sender)| cell(source, (series, *sender), routes, lanes)).collect()
+    buttons.map(|(series, sender)| cell(source, (series, *sender), routes, queues)).collect()
 }
 
 fn cell(
     source: &Source<'_>,
     (series, sender): (&str, Option<ProducerId>),
     routes: &[Route],
-    lanes: &[Lane],
+    queues: &[QueueRow],
 ) -> RoutingCell {
     let text = MotionText(source.locale);
     let mut cell =
@@ -85,15 +89,15 @@ fn cell(
     };
 
     cell.steps = route.steps(text).unwrap_or_default();
-    let Some(lane) = lanes.iter().find(|lane| Some(lane.queue) == route.queue) else {
+    let Some(queue) = queues.iter().find(|queue| Some(queue.queue) == route.queue) else {
         cell.summaries.extend(route.arithmetic.clone());
         return cell;
     };
 
-    let result = format!("→ {}", lane.title);
+    let result = format!("→ {}", queue.title);
     match (route.rule, cell.steps.last_mut()) {
         (Rule::Remainder { .. }, Some(last)) => last.value = format!("{} {result}", last.value),
-        _ => cell.steps.push(RoutingStep::new(text.queue(), &lane.title)),
+        _ => cell.steps.push(RoutingStep::new(text.queue(), &queue.title)),
     }
     cell.summaries.extend(route.arithmetic.iter().map(|rule| format!("{rule} {result}")));
     cell.summaries.push(result);

@@ -5,12 +5,12 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, Party};
 use lockstep_view::itinerary::{Leg, Station};
 use lockstep_view::stage::{
-    hue, LaneView, Named, SlotState, SlotView, StageView, TokenLocation, TokenView,
+    hue, Named, QueueView, SlotState, SlotView, StageView, TokenLocation, TokenView,
 };
 
 use super::gaps::{self, Absent};
 use super::{
-    by_group, group_of, Chip, Cue, Earlier, Lane, Row, Source, Status, Strip, Tone, IN_USE,
+    by_group, group_of, Chip, Cue, Earlier, QueueRow, Row, Source, Status, Strip, Tone, IN_USE,
     TROUBLED, UNUSED,
 };
 use crate::diagram::outline::Stream;
@@ -38,7 +38,7 @@ pub(crate) fn row_limit(cue: &Cue) -> usize {
 pub(crate) fn rows(
     source: &Source<'_>,
     views: &[StageView],
-    lanes: &[Lane],
+    queues: &[QueueRow],
     unstored: &[Unstored],
 ) -> Vec<Row> {
     let mut all = Vec::new();
@@ -59,7 +59,7 @@ pub(crate) fn rows(
     let has_groups = by_group(source, views).count() > 1;
     for (group, _) in by_group(source, views) {
         let own_views = views.iter().filter(|view| group_of(view) == Some(group));
-        let queued = Queued::by_message_group(source, lanes, own_views);
+        let queued = Queued::by_message_group(source, queues, own_views);
         let found = source.processed.rows(source.world, group, 1);
         let mut rows = Vec::new();
         for (index, row) in found.iter().enumerate() {
@@ -185,13 +185,13 @@ struct Queued<'a> {
     /// Each with the rank of its queue.
     ranks: Vec<(MsgId, u32)>,
     /// With the states of one consumer group.
-    slots: Vec<(&'a LaneView, &'a SlotView)>,
+    slots: Vec<(&'a QueueView, &'a SlotView)>,
 }
 
 impl<'a> Queued<'a> {
     fn by_message_group(
         source: &Source<'_>,
-        lanes: &[Lane],
+        queues: &[QueueRow],
         views: impl Iterator<Item = &'a StageView>,
     ) -> Vec<Self> {
         let shared = &source.world.shared;
@@ -199,14 +199,14 @@ impl<'a> Queued<'a> {
 
         let mut all = Vec::new();
         all.resize_with(shared.names.series.len(), Self::default);
-        for lane in lanes {
-            for chip in &lane.strip.chips {
-                all[index(chip.name.msg)].ranks.push((chip.name.msg, lane.rank));
+        for queue in queues {
+            for chip in &queue.strip.chips {
+                all[index(chip.name.msg)].ranks.push((chip.name.msg, queue.rank));
             }
         }
-        for lane in views.flat_map(|view| &view.lanes) {
-            for slot in &lane.slots {
-                all[index(slot.name.msg)].slots.push((lane, slot));
+        for queue in views.flat_map(|view| &view.queues) {
+            for slot in &queue.slots {
+                all[index(slot.name.msg)].slots.push((queue, slot));
             }
         }
         all
@@ -302,18 +302,18 @@ fn fill(
         let msg = slot.name.msg;
         found.waiting > 0 && is_own(msg) && processed.position(world, group, found, msg).is_none()
     });
-    let is_skipped = |lane: &LaneView, slot: &SlotView| {
-        let has_failed = source.history.has_failed(group, lane.queue, slot.offset, world.event());
+    let is_skipped = |queue: &QueueView, slot: &SlotView| {
+        let has_failed = source.history.has_failed(group, queue.queue, slot.offset, world.event());
         slot.state == SlotState::Passed && !has_failed
     };
-    let skipped = unfinished.clone().filter(|(lane, slot)| is_skipped(lane, slot));
+    let skipped = unfinished.clone().filter(|(queue, slot)| is_skipped(queue, slot));
     let skipped = skipped.map(|(_, slot)| Absent::Skipped(slot.name.msg));
     let unstored = unstored.iter().filter(|msg| is_own(**msg)).map(|msg| Absent::Unstored(*msg));
     let absent: Vec<Absent> = unstored.chain(skipped).collect();
     let gap =
         gaps::place(source, &mut row.strip, found.missing, if count > 0 { &absent } else { &[] });
     let is_stalled =
-        unfinished.clone().any(|(lane, slot)| match source.stall(Some(group), lane.queue) {
+        unfinished.clone().any(|(queue, slot)| match source.stall(Some(group), queue.queue) {
             None => false,
             // The message group may still move in its old queue, while its new one awaits an owner.
             Some(StallKind::Unserved) => !unfinished.clone().any(|(other, slot)| {

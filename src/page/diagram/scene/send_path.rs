@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, ProducerId, TopicId};
 
-use super::{Lane, Route, Source, Words};
+use super::{QueueRow, Route, Source, Words};
 
 /// The time for which the path of a send stays highlighted.
 const HIGHLIGHT_MS: Ms = 2_000;
@@ -16,12 +16,12 @@ pub(crate) struct SendPath {
 }
 
 impl SendPath {
-    pub(super) fn of(source: &Source<'_>, routes: &[Route], lanes: &[Lane]) -> Option<Self> {
+    pub(super) fn of(source: &Source<'_>, routes: &[Route], queues: &[QueueRow]) -> Option<Self> {
         let (msg, queue) = match source.cue.selected {
-            Some(msg) => (msg, lanes.iter().find(|lane| lane.strip.position(msg).is_some())?.queue),
-            None => latest_send(source, lanes.first()?.queue.topic)?,
+            Some(msg) => (msg, queues.iter().find(|row| row.strip.position(msg).is_some())?.queue),
+            None => latest_send(source, queues.first()?.queue.topic)?,
         };
-        let lane = lanes.iter().find(|lane| lane.queue == queue)?;
+        let row = queues.iter().find(|row| row.queue == queue)?;
         let shared = &source.world.shared;
         let message = shared.message(msg);
         if message.topic != queue.topic {
@@ -41,7 +41,7 @@ impl SendPath {
         let mut steps = Vec::new();
         steps.extend(series.key.as_ref().map(|key| source.diagram_text().key(key)));
         steps.extend(route.and_then(|route| route.arithmetic.clone()));
-        steps.push(lane.title.clone());
+        steps.push(row.title.clone());
 
         let label = shared.label(msg).to_string();
         let form = |first: usize| source.text().about(&label, &steps[first..].join(" → ")).into();

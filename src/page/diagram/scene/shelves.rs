@@ -99,7 +99,7 @@ fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
             shelf.status = Status::new(Tone::Waiting, [InsideText(source.locale).timer_stopped()]);
         }
         let is_next = view.shelf.next.as_ref().is_some_and(|next| next.1 == due_ms);
-        let destination = |view: &StageView| Some(view.lanes[view.shelf.lane?].queue);
+        let destination = |view: &StageView| Some(view.queues[view.shelf.queue?].queue);
         shelf.destination = views.iter().find_map(destination).filter(|_| is_next);
     } else if source.cue.is_lesson {
         let subject = source.cue.messages().next();

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Party, RecordId};
 
-use super::{Lane, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE};
+use super::{QueueRow, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE};
 use crate::i18n::sentence::Speaker;
 use crate::state::message::{Commits, MessageState};
 
@@ -13,31 +13,36 @@ const MAX_LACKING: usize = 2;
 
 /// Returns each slave with its copy: in a lesson of its master's most relevant queue, and otherwise of the
 /// commit log.
-pub(crate) fn slaves(source: &Source<'_>, lanes: &[Lane]) -> Vec<Shelf> {
+pub(crate) fn slaves(source: &Source<'_>, queues: &[QueueRow]) -> Vec<Shelf> {
     let names = &source.world.shared.names;
     let slaves = names.masters().flat_map(|master| names.slaves_of(master));
-    let with_lane = |id: BrokerId| {
-        let own = lanes.iter().filter(|lane| lane.queue.broker == names.master_of(id));
+    let with_queue = |id: BrokerId| {
+        let own = queues.iter().filter(|queue| queue.queue.broker == names.master_of(id));
         Some(slave(
             source,
             id,
-            own.min_by_key(|lane| lane.rank)?,
-            lanes.len() > 1 && source.cue.is_lesson,
+            own.min_by_key(|queue| queue.rank)?,
+            queues.len() > 1 && source.cue.is_lesson,
         ))
     };
-    slaves.filter_map(with_lane).collect()
+    slaves.filter_map(with_queue).collect()
 }
 
 /// Returns the same offsets as a queue shows, unless the slave has none of them or more.
-fn copy_of_queue(source: &Source<'_>, id: BrokerId, lane: &Lane, committed: Option<i64>) -> Strip {
+fn copy_of_queue(
+    source: &Source<'_>,
+    id: BrokerId,
+    queue: &QueueRow,
+    committed: Option<i64>,
+) -> Strip {
     let broker = source.system().broker(id);
-    let (min, max) = broker.range(lane.queue);
-    let shown = lane.strip.chips.len().max(lane.strip.final_len.min(MAX_CHIPS)) as i64;
-    let first = (lane.strip.first as i64).min(max - shown).max(min);
+    let (min, max) = broker.range(queue.queue);
+    let shown = queue.strip.chips.len().max(queue.strip.final_len.min(MAX_CHIPS)) as i64;
+    let first = (queue.strip.first as i64).min(max - shown).max(min);
 
     let chip = |offset: i64| {
         let commits = Commits::of(committed.map(|own| offset < own).into_iter());
-        let name = source.name(broker.message_at(lane.queue, offset)?);
+        let name = source.name(broker.message_at(queue.queue, offset)?);
         Some(source.chip(&name, MessageState::Stored(commits)))
     };
     Strip {
@@ -45,8 +50,8 @@ fn copy_of_queue(source: &Source<'_>, id: BrokerId, lane: &Lane, committed: Opti
         first: first as usize,
         deleted: min as usize,
         len: max as usize,
-        final_len: lane.strip.final_len.max(max as usize).max(1),
-        anchor: lane.strip.anchor.min(max as usize),
+        final_len: queue.strip.final_len.max(max as usize).max(1),
+        anchor: queue.strip.anchor.min(max as usize),
         arriving: 0,
     }
 }
@@ -74,13 +79,13 @@ fn copy_of_log(source: &Source<'_>, id: BrokerId, master: BrokerId) -> Strip {
     }
 }
 
-fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> Shelf {
-    let (world, stage, queue) = (source.world, source.stage_text(), lane.queue);
+fn slave(source: &Source<'_>, id: BrokerId, row: &QueueRow, names_queue: bool) -> Shelf {
+    let (world, stage, queue) = (source.world, source.stage_text(), row.queue);
     let broker = source.system().broker(id);
-    let offset = lane.group.and_then(|group| broker.committed(group, queue));
+    let offset = row.group.and_then(|group| broker.committed(group, queue));
     let offset = offset.filter(|_| source.cue.parts.offsets);
     let strip = if source.cue.is_lesson {
-        copy_of_queue(source, id, lane, offset)
+        copy_of_queue(source, id, row, offset)
     } else {
         copy_of_log(source, id, queue.broker)
     };
@@ -115,7 +120,7 @@ fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> S
         rank: if source.system().broker(queue.broker).is_up {
             IN_USE
         } else {
-            lane.rank.min(IN_USE)
+            row.rank.min(IN_USE)
         },
     }
 }

@@ -67,14 +67,14 @@ impl Source<'_> {
             pairs[..=chosen].rotate_right(1);
         }
         let slots = if self.cue.messages().next().is_some() { SLOTS_FOR_SEARCH } else { SLOTS };
-        let columns = |lanes: usize| (slots / lanes.max(1)).max(MIN_SLOTS);
+        let columns = |queues: usize| (slots / queues.max(1)).max(MIN_SLOTS);
         let view = |(group, topic)| {
             let options = Options {
                 group,
                 topic: Some(topic),
                 journal: self.session.journal(),
                 columns: &columns,
-                most_lanes: usize::MAX,
+                most_queues: usize::MAX,
                 clock_ms: self.now_ms,
                 opened: None,
                 history: self.history,
@@ -83,8 +83,8 @@ impl Source<'_> {
 
             // The projection only names the cause of a stall.
             let group = group_of(&view);
-            for lane in &mut view.lanes {
-                lane.stands.take_if(|_| self.stall(group, lane.queue).is_none());
+            for queue in &mut view.queues {
+                queue.stands.take_if(|_| self.stall(group, queue.queue).is_none());
             }
             view
         };

@@ -48,13 +48,13 @@ fn the_cached_tokens_equal_the_cache_of_the_engine() {
             let picture = Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En);
             for consumer in &scene.consumers {
                 let Some(id) = consumer.id else { continue };
-                for lane in &scene.lanes {
-                    let mut waiting = pulled(session, id, lane.queue);
+                for queue in &scene.queues {
+                    let mut waiting = pulled(session, id, queue.queue);
                     waiting.retain(|msg| {
                         !consumer.has_ended && !is_started(session, consumer, id, *msg)
                     });
 
-                    let cache = consumer.caches.iter().find(|cache| cache.queue == lane.queue);
+                    let cache = consumer.caches.iter().find(|cache| cache.queue == queue.queue);
                     assert_eq!(
                         cache.map_or(0, |cache| cache.len),
                         waiting.len(),

@@ -67,14 +67,14 @@ fn a_phone_keeps_dead_letters_off_the_producers_wire() {
     let picture =
         Picture::of(&scene, &cue, Viewport { size: (390.0, 600.0), is_slide: false }, Locale::En);
 
-    let queue = picture.at(&Anchor::Lane(scene.lanes[0].queue)).unwrap();
+    let queue = picture.at(&Anchor::QueueRow(scene.queues[0].queue)).unwrap();
     assert!(picture.at(&Anchor::Shelf(ShelfKind::Dead)).unwrap().y > queue.bottom());
 }
 
 #[test]
 fn hidden_and_visible_messages_add_up() {
     let picture = one_queue("at 2s p1 sends A1..A30\nbeat 2s Thirty are stored.\n").step(0);
-    let queue = picture.find(|anchor| matches!(anchor, Anchor::Lane(_)));
+    let queue = picture.find(|anchor| matches!(anchor, Anchor::QueueRow(_)));
 
     let mut count = 0;
     for item in picture

@@ -55,15 +55,16 @@ fn every_state_in_a_lesson_follows_from_a_fact() {
     for (id, text) in LESSONS {
         let mut fixture = Fixture::with_id(id, text);
         for stop in stops(&fixture.scenario.program, true) {
-            for lane in fixture.scene(stop, Locale::En).0.lanes {
-                let Some(group) = lane.group else { continue };
+            for queue in fixture.scene(stop, Locale::En).0.queues {
+                let Some(group) = queue.group else { continue };
 
-                for (offset, chip) in (lane.strip.first..).zip(&lane.strip.chips) {
+                for (offset, chip) in (queue.strip.first..).zip(&queue.strip.chips) {
                     // The broker knows only which groups have committed a message.
-                    if lane.brokers_view.is_some() {
-                        let offsets = &fixture.session.world().serving(lane.queue).unwrap().offsets;
-                        let commits = lane.readers.iter().map(|reader| {
-                            let committed = offsets.get(&(reader.group, lane.queue));
+                    if queue.brokers_view.is_some() {
+                        let offsets =
+                            &fixture.session.world().serving(queue.queue).unwrap().offsets;
+                        let commits = queue.readers.iter().map(|reader| {
+                            let committed = offsets.get(&(reader.group, queue.queue));
                             committed.is_some_and(|own| *own > offset as i64)
                         });
                         let state = MessageState::Stored(Commits::of(commits));

@@ -16,7 +16,7 @@ impl Fixture {
         let (scene, cue) = self.scene(stop, locale);
         let program = &self.scenario.program;
         let world = &self.outline.world;
-        let topic: Option<TopicId> = scene.lanes.first().map(|lane| lane.queue.topic);
+        let topic: Option<TopicId> = scene.queues.first().map(|queue| queue.queue.topic);
 
         let invitation = match (stop.0, Action::after(program, stop.0)) {
             (Stop::Question(ask), _) => Invitation::to_answer(&program.asks[ask], world, topic),

@@ -34,7 +34,7 @@ impl Fixture {
         let callout = self.scenario.presentation().callout(line);
         let text = callout.map_or("", |callout| callout.text.get(Lang::En));
 
-        let topic = scene.lanes.first().map(|lane| lane.queue.topic);
+        let topic = scene.queues.first().map(|queue| queue.queue.topic);
         let in_callout = named_subjects(text, &self.outline.world, topic).map(Target::Entity);
         cue.targets.iter().copied().chain(in_callout).collect()
     }

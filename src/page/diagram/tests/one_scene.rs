@@ -51,7 +51,7 @@ pub(super) fn areas(
                 locale,
                 width,
             };
-            let topic = scene.lanes.first().map(|lane| lane.queue.topic);
+            let topic = scene.queues.first().map(|queue| queue.queue.topic);
             area.size.1 -= TimeChart::height(&source, topic, session) * viewport.size.0 / width;
         }
         all.push((stop, area));
@@ -84,7 +84,7 @@ fn has_moved(from: &Picture, to: &Picture) -> bool {
     let mut nodes = to.anchors().filter(|(anchor, _)| {
         matches!(
             anchor,
-            Anchor::Producer(_) | Anchor::Zone(_) | Anchor::Lane(_) | Anchor::Consumer(_)
+            Anchor::Producer(_) | Anchor::Zone(_) | Anchor::QueueRow(_) | Anchor::Consumer(_)
         )
     });
     nodes.any(|(anchor, rect)| {

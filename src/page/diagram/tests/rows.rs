@@ -72,7 +72,7 @@ fn a_crashed_holder_keeps_the_lines_of_its_queues() {
     let scene = shop.scene(50_000);
     let [desktop, ..] = shop.pictures(50_000);
     let card = desktop.at(&Anchor::Consumer(ClientId(1))).unwrap();
-    let row = |index: usize| desktop.at(&Anchor::Lane(scene.lanes[index].queue)).unwrap();
+    let row = |index: usize| desktop.at(&Anchor::QueueRow(scene.queues[index].queue)).unwrap();
 
     assert_eq!((card.y, card.bottom()), (row(2).y, row(3).bottom()));
     assert_texts(&texts(&desktop), &["crashed", "Waits for q2", "Waits for q3"], &[]);
@@ -126,13 +126,13 @@ fn a_wide_row_draws_no_stored_message_as_an_empty_place() {
 
     let mut stored = 0;
     for (anchor, rect) in picture.anchors() {
-        if matches!(anchor, Anchor::Slot(queue, _) if *queue == scene.lanes[1].queue) {
+        if matches!(anchor, Anchor::Slot(queue, _) if *queue == scene.queues[1].queue) {
             let mut items = picture.items.iter();
             assert!(items.any(|item| item.rect == *rect && item.message().is_some()), "{anchor:?}");
             stored += 1;
         }
     }
-    assert_eq!(stored, scene.lanes[1].strip.chips.len());
+    assert_eq!(stored, scene.queues[1].strip.chips.len());
 }
 
 #[test]
@@ -168,6 +168,6 @@ fn a_master_that_is_down_says_whose_offsets_its_lag_uses() {
     );
 
     let (scene, _) = fixture.scene((Stop::Outcome, 17_000), Locale::En);
-    assert_eq!(scene.lanes[0].lag.words[0].text, "lag 0 · 3 uncommitted");
+    assert_eq!(scene.queues[0].lag.words[0].text, "lag 0 · 3 uncommitted");
     assert_eq!(scene.brokers[0].status.words[0].text, "down · offsets of s1");
 }

@@ -13,7 +13,7 @@ use super::inside::opened;
 use super::{assert_texts, one_queue, texts, Fixture, PLAYGROUND_VIEWPORTS};
 use crate::diagram::layout::Picture;
 use crate::diagram::scene::inside::Inside;
-use crate::diagram::scene::{Cue, Lane, Scene, Task, Tone};
+use crate::diagram::scene::{Cue, QueueRow, Scene, Task, Tone};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 use crate::state::message::MessageState;
@@ -41,10 +41,10 @@ fn scenes(fixture: &mut Fixture, now_ms: Ms) -> Vec<Scene> {
 }
 
 /// Names a position in a queue, and whose states it shows.
-fn position(lane: &Lane, offset: i64) -> String {
-    let groups: Vec<_> = lane.readers.iter().map(|reader| reader.group).collect();
-    let viewer = if lane.brokers_view.is_some() { "broker" } else { "consumer" };
-    format!("{groups:?} {:?} offset {offset} in the {viewer}", lane.queue)
+fn position(queue: &QueueRow, offset: i64) -> String {
+    let groups: Vec<_> = queue.readers.iter().map(|reader| reader.group).collect();
+    let viewer = if queue.brokers_view.is_some() { "broker" } else { "consumer" };
+    format!("{groups:?} {:?} offset {offset} in the {viewer}", queue.queue)
 }
 
 /// Returns the states and figures of a scene, each with its subject.
@@ -53,13 +53,13 @@ fn claims(scene: &Scene) -> Vec<(String, String)> {
     let mut add =
         |subject, value: &dyn std::fmt::Debug| claims.push((subject, format!("{value:?}")));
 
-    for lane in &scene.lanes {
-        let queue = format!("{:?} {:?}", lane.group, lane.queue);
-        add(format!("{queue} offsets"), &(lane.next, &lane.lag));
-        add(format!("{queue} committed"), &lane.committed);
-        add(format!("{queue} holder"), &lane.holder);
-        for reader in &lane.readers {
-            let own = format!("{:?} {:?}", reader.group, lane.queue);
+    for queue_row in &scene.queues {
+        let queue = format!("{:?} {:?}", queue_row.group, queue_row.queue);
+        add(format!("{queue} offsets"), &(queue_row.next, &queue_row.lag));
+        add(format!("{queue} committed"), &queue_row.committed);
+        add(format!("{queue} holder"), &queue_row.holder);
+        for reader in &queue_row.readers {
+            let own = format!("{:?} {:?}", reader.group, queue_row.queue);
             add(format!("{own} position"), &(reader.committed, reader.is_stalled));
             if let Some(lock) = &reader.lock {
                 add(
@@ -68,8 +68,8 @@ fn claims(scene: &Scene) -> Vec<(String, String)> {
                 );
             }
         }
-        for (offset, chip) in (lane.strip.first..).zip(&lane.strip.chips) {
-            add(position(lane, offset as i64), chip);
+        for (offset, chip) in (queue_row.strip.first..).zip(&queue_row.strip.chips) {
+            add(position(queue_row, offset as i64), chip);
         }
     }
 
@@ -89,9 +89,9 @@ fn claims(scene: &Scene) -> Vec<(String, String)> {
     }
     if let Some(Inside::Consumer(open)) = &scene.inside {
         for served in &open.queues {
-            let lane = &scene.lanes[served.lane];
+            let queue_row = &scene.queues[served.queue];
             for (offset, stored) in &served.stored.items {
-                add(position(lane, *offset), &stored.chip);
+                add(position(queue_row, *offset), &stored.chip);
             }
         }
 
@@ -182,7 +182,7 @@ fn processed_messages_that_await_a_commit_are_no_lag() {
     let mut fixture = one_queue("consumer c1 in g\nat 3s p1 sends A1..A5\nat 1s A1 takes 100ms\n");
 
     for scene in scenes(&mut fixture, 5_000) {
-        assert_eq!(scene.lanes[0].lag.words[0].text, "lag 0 · 5 uncommitted");
+        assert_eq!(scene.queues[0].lag.words[0].text, "lag 0 · 5 uncommitted");
     }
 }
 
@@ -231,6 +231,6 @@ fn the_call_of_a_hung_consumer_does_not_count_down() {
         let task = &scene.consumers[0].tasks[0];
         assert_eq!(task.chip().unwrap().state, MessageState::Held);
         assert_eq!(task.note.words, ["hung".into()]);
-        assert!(scene.lanes[0].is_stalled);
+        assert!(scene.queues[0].is_stalled);
     }
 }

@@ -29,9 +29,9 @@ fn shop(queues: usize, has_third_consumer: bool) -> String {
 #[test]
 fn the_columns_routes_and_locks_stay_while_the_system_grows() {
     let columns = |picture: &Picture| {
-        let lane = picture.find(|anchor| matches!(anchor, Anchor::Lane(_)));
+        let queue = picture.find(|anchor| matches!(anchor, Anchor::QueueRow(_)));
         let consumer = picture.find(|anchor| matches!(anchor, Anchor::Consumer(_)));
-        [lane, consumer].map(|rect| rect.map(|rect| (rect.x, rect.w)))
+        [queue, consumer].map(|rect| rect.map(|rect| (rect.x, rect.w)))
     };
 
     for viewport in [PLAYGROUND_VIEWPORTS[0], LAPTOP] {

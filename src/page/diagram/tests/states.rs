@@ -196,7 +196,7 @@ fn the_renewal_of_another_consumer_group_does_not_restart_an_invisible_time() {
          beat 6s Renewed in h.\nshow group g, locks\n"
     ));
     let (scene, _) = fixture.scene((Stop::Step(0), 6_000), Locale::En);
-    let mut leases: Vec<_> = scene.lanes.iter().filter_map(|lane| lane.lock()?.lease).collect();
+    let mut leases: Vec<_> = scene.queues.iter().filter_map(|queue| queue.lock()?.lease).collect();
     leases.retain(|(_, until_ms)| *until_ms < 20_000);
     assert_eq!(leases, [(1_000, 11_000)]);
 }
@@ -218,7 +218,7 @@ fn a_skipped_message_that_is_processed_after_all_leaves_no_gap() {
 
 fn queue_states(fixture: &mut Fixture, now_ms: i64) -> Vec<MessageState> {
     let (scene, _) = fixture.scene((Stop::Outcome, now_ms), Locale::En);
-    scene.lanes[0].strip.chips.iter().map(|chip| chip.state).collect()
+    scene.queues[0].strip.chips.iter().map(|chip| chip.state).collect()
 }
 
 #[test]

@@ -175,7 +175,7 @@ impl Check<'_> {
     fn queues(&mut self, topic: TopicId) {
         let world = self.world;
         for queue in world.shared.names.read_queues(topic) {
-            let row = self.drawn(&Anchor::Lane(queue));
+            let row = self.drawn(&Anchor::QueueRow(queue));
             let serving = world.serving(queue).unwrap();
             let committed = serving.offsets.get(&(self.group, queue)).copied();
             self.messages(queue, committed);

@@ -150,8 +150,8 @@ impl Film {
     }
 
     fn is_true(&self, decision: Decision, drawing: &Drawing) -> bool {
-        let lane = drawing.scene.lanes.iter().find(|lane| Some(lane.queue) == decision.queue);
-        let lock = lane.and_then(|lane| lane.reader(decision.group?)?.lock.as_ref());
+        let queue = drawing.scene.queues.iter().find(|queue| Some(queue.queue) == decision.queue);
+        let lock = queue.and_then(|queue| queue.reader(decision.group?)?.lock.as_ref());
         let session = &self.player.data().session;
         let is_about = |fact: &Fact| {
             let named = participants(fact);

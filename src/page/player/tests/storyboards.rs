@@ -135,7 +135,7 @@ fn a_retry_queue_is_drawn_before_its_first_message_arrives() {
 
     let picture = film.drawing(release.start_ms, VIEWPORTS[0]).picture;
     assert_eq!(
-        picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::Lane(_))).count(),
+        picture.anchors().filter(|(anchor, _)| matches!(anchor, Anchor::QueueRow(_))).count(),
         2
     );
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lockstep_i18n::code::Call;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, MsgId};
-use lockstep_sim::nodes::consumer::grpc::LaneState;
+use lockstep_sim::nodes::consumer::grpc::SequenceState;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::SendMode;
@@ -60,12 +60,12 @@ pub(crate) fn calls(world: &World, facts: &[FactRecord], clients: Clients) -> Ve
                 running.for_each(|call| mark(call.delivery.handle.msg, Call::Process));
 
                 // A push consumer acknowledges outside the application's code.
-                let acking = client.lanes.iter().filter(|lane| {
+                let acking = client.sequences.iter().filter(|sequence| {
                     client.kind != GrpcKind::Push
-                        && matches!(lane.state, LaneState::Acting { act: Act::Ack })
+                        && matches!(sequence.state, SequenceState::Acting { act: Act::Ack })
                 });
                 acking
-                    .filter_map(|lane| lane.messages.front())
+                    .filter_map(|sequence| sequence.messages.front())
                     .for_each(|one| mark(one.handle.msg, Call::Ack));
             }
         }

@@ -123,8 +123,9 @@ impl<'a> ConsumerState<'a> {
     /// Iterates over the messages that a gRPC consumer has, each with its queue and delivery attempt.
     pub(crate) fn deliveries(self) -> impl Iterator<Item = (MsgId, MessageQueue, u32)> + 'a {
         let client = self.node.grpc().into_iter();
-        let all = client
-            .flat_map(|own| own.lanes.iter().flat_map(|lane| &lane.messages).chain(&own.held));
+        let all = client.flat_map(|own| {
+            own.sequences.iter().flat_map(|sequence| &sequence.messages).chain(&own.held)
+        });
         all.map(|delivery| (delivery.handle.msg, delivery.handle.queue, delivery.attempt()))
     }
 

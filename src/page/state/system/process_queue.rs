@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, Party};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::{Client, ProcessQueue, Task};
-use lockstep_sim::nodes::consumer::grpc::{GrpcClient, LaneState};
+use lockstep_sim::nodes::consumer::grpc::{GrpcClient, SequenceState};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::FromWhere;
 use lockstep_sim::protocol::fact::PullPause;
@@ -315,15 +315,15 @@ impl<'a> ConsumerState<'a> {
         let Some(client) = self.node.grpc() else { return Vec::new() };
 
         let mut received = Vec::new();
-        for lane in &client.lanes {
-            let all = lane.messages.iter().enumerate();
+        for sequence in &client.sequences {
+            let all = sequence.messages.iter().enumerate();
             for (index, delivery) in all.filter(|(_, delivery)| delivery.handle.queue == queue) {
-                let state = match (index, lane.state) {
-                    (0, LaneState::Calling) => MessageState::HandedOn,
-                    (0, LaneState::BackOff { .. }) => {
-                        MessageState::WaitingForRetry(lane.attempt.saturating_sub(1))
+                let state = match (index, sequence.state) {
+                    (0, SequenceState::Calling) => MessageState::HandedOn,
+                    (0, SequenceState::BackOff { .. }) => {
+                        MessageState::WaitingForRetry(sequence.attempt.saturating_sub(1))
                     }
-                    (_, LaneState::BackOff { .. }) => MessageState::Blocked,
+                    (_, SequenceState::BackOff { .. }) => MessageState::Blocked,
                     _ => MessageState::Held,
                 };
                 received.push((delivery.handle.msg, state));
@@ -351,18 +351,24 @@ fn classic_step(client: &Client, queue: MessageQueue) -> Step {
 }
 
 fn grpc_step(client: &GrpcClient, queue: MessageQueue) -> Step {
-    let mut lanes = client
-        .lanes
+    let mut sequences = client
+        .sequences
         .iter()
-        .filter(|lane| lane.messages.iter().any(|own| own.handle.queue == queue));
-    let Some(leading) = lanes.clone().find(|lane| lane.messages[0].handle.queue == queue) else {
-        return lanes.next().map_or(Step::Idle, |lane| Step::Behind(lane.messages[0].handle.msg));
+        .filter(|sequence| sequence.messages.iter().any(|own| own.handle.queue == queue));
+    let Some(leading) =
+        sequences.clone().find(|sequence| sequence.messages[0].handle.queue == queue)
+    else {
+        return sequences
+            .next()
+            .map_or(Step::Idle, |sequence| Step::Behind(sequence.messages[0].handle.msg));
     };
 
     match leading.state {
-        LaneState::Ready => Step::NeedsThread,
-        LaneState::Calling => Step::StartingCall,
-        LaneState::BackOff { until_ms } => Step::BackOff { until_ms },
-        LaneState::Acting { act } | LaneState::ActAgain { act, .. } => Step::Requesting(act),
+        SequenceState::Ready => Step::NeedsThread,
+        SequenceState::Calling => Step::StartingCall,
+        SequenceState::BackOff { until_ms } => Step::BackOff { until_ms },
+        SequenceState::Acting { act } | SequenceState::ActAgain { act, .. } => {
+            Step::Requesting(act)
+        }
     }
 }

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{
-    ConsumerKind, ConsumerView, FoldedView, HoldView, LaneView, LevelView, LockView,
-    OtherGroupView, SlotState, StageView, TokenLocation,
+    ConsumerKind, ConsumerView, FoldedView, HoldView, LevelView, LockView, OtherGroupView,
+    QueueView, SlotState, StageView, TokenLocation,
 };
 use yew::prelude::*;
 
@@ -53,16 +53,16 @@ fn List(props: &Props) -> Html {
     let Props { frame, stage: view, on } = props;
     let text = StageText(frame.locale);
 
-    let is_selected = |lane: &LaneView| match frame.selection {
-        Some(Subject::Queue(queue)) => queue == lane.queue,
-        Some(Subject::Message(msg)) => lane.slots.iter().any(|slot| slot.name.msg == msg),
+    let is_selected = |row: &QueueView| match frame.selection {
+        Some(Subject::Queue(queue)) => queue == row.queue,
+        Some(Subject::Message(msg)) => row.slots.iter().any(|slot| slot.name.msg == msg),
         _ => false,
     };
-    let queues = view.lanes.iter().map(|lane| {
-        let is_open = view.lanes.len() <= MAX_OPEN_QUEUES || is_selected(lane);
-        let (lag, stall) = frame.core.read().progress(view, lane, frame.now_ms);
-        let words = queue_words(lane, lag, stall.is_some(), &view.consumers, text);
-        queue(lane, is_open, words, text)
+    let queues = view.queues.iter().map(|row| {
+        let is_open = view.queues.len() <= MAX_OPEN_QUEUES || is_selected(row);
+        let (lag, stall) = frame.core.read().progress(view, row, frame.now_ms);
+        let words = queue_words(row, lag, stall.is_some(), &view.consumers, text);
+        queue(row, is_open, words, text)
     });
 
     let choose = use_callback(on.clone(), |event: MouseEvent, on| {
@@ -103,13 +103,13 @@ fn List(props: &Props) -> Html {
 
 /// Describes a queue: its owner, its offsets and the cause of a stall.
 fn queue_words(
-    lane: &LaneView,
+    queue: &QueueView,
     lag: i64,
     is_stalled: bool,
     consumers: &[ConsumerView],
     text: StageText,
 ) -> String {
-    let owner = match &lane.lock {
+    let owner = match &queue.lock {
         LockView::Held { name, gone: false, .. } => text.owned_by(name),
         LockView::Held { name, gone: true, .. } => text.owned_by_gone(name),
         LockView::Free => text.owned_by_nobody().to_owned(),
@@ -117,27 +117,27 @@ fn queue_words(
         LockView::Block { name, until_ms, .. } => {
             text.held_back_by(&name.label, &crate::i18n::clock(*until_ms))
         }
-        LockView::None if lane.rows.is_empty() => text.owned_by_nobody().to_owned(),
+        LockView::None if queue.rows.is_empty() => text.owned_by_nobody().to_owned(),
         LockView::None => {
             let names =
-                lane.rows.iter().filter_map(|row| consumers.iter().find(|c| c.id == row.client));
+                queue.rows.iter().filter_map(|row| consumers.iter().find(|c| c.id == row.client));
             let names: Vec<&str> = names.map(|c| &*c.name).collect();
             text.read_by(&names.join(", "))
         }
     };
-    let [next, max, lag] = [lane.next, lane.max, lag].map(crate::i18n::number);
-    let mut words = vec![format!("{}: {owner}", lane.name), text.offsets(&next, &max, &lag)];
-    words.extend((lane.min > 0).then(|| text.first_stored(&crate::i18n::number(lane.min))));
-    words.extend(lane.reset.map(|offset| text.reset_waits(&crate::i18n::number(offset))));
-    let others = lane.others.iter();
+    let [next, max, lag] = [queue.next, queue.max, lag].map(crate::i18n::number);
+    let mut words = vec![format!("{}: {owner}", queue.name), text.offsets(&next, &max, &lag)];
+    words.extend((queue.min > 0).then(|| text.first_stored(&crate::i18n::number(queue.min))));
+    words.extend(queue.reset.map(|offset| text.reset_waits(&crate::i18n::number(offset))));
+    let others = queue.others.iter();
     words.extend(
         others.map(|(letter, offset)| text.other_at(*letter, &crate::i18n::number(*offset))),
     );
     let cut =
-        consumers.iter().filter(|c| lane.rows.iter().any(|row| row.cut && row.client == c.id));
+        consumers.iter().filter(|c| queue.rows.iter().any(|row| row.cut && row.client == c.id));
     words.extend(cut.map(|consumer| format!("{} {}", consumer.name, text.cut_off())));
-    words.extend(text.limits(lane).map(str::to_owned));
-    match &lane.stands {
+    words.extend(text.limits(queue).map(str::to_owned));
+    match &queue.stands {
         Some(cause) => words.push(text.stands(cause)),
         None if is_stalled => words.push(text.stands_still().to_owned()),
         None => {}
@@ -145,9 +145,9 @@ fn queue_words(
     words.join(", ")
 }
 
-fn queue(lane: &LaneView, is_open: bool, words: String, text: StageText) -> Html {
-    let id = subject_id(Subject::Queue(lane.queue));
-    let slots = if is_open { &lane.slots[..] } else { &[] };
+fn queue(queue: &QueueView, is_open: bool, words: String, text: StageText) -> Html {
+    let id = subject_id(Subject::Queue(queue.queue));
+    let slots = if is_open { &queue.slots[..] } else { &[] };
     html! {
         <li key={id.clone()}>
             { line(id, words) }

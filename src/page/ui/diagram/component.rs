@@ -224,7 +224,7 @@ fn use_subject_in_view(
 
     // A comparison keeps the first queue that diverges in view.
     let queue =
-        scene.lanes.iter().map(|lane| lane.queue).find(|queue| frame.parting.contains(queue));
+        scene.queues.iter().map(|row| row.queue).find(|queue| frame.parting.contains(queue));
     let opened = picture.at(&Anchor::Open).filter(|_| matches!(view.opened, Opened::Node(_)));
     // Following the motion would scroll the playground's controls away from the pointer.
     let followed = content.drawing.subject().filter(|_| playground.is_none());
@@ -299,7 +299,7 @@ fn subject(picture: &Picture, cue: &Cue, queue: Option<MessageQueue>) -> Option<
         if !cue.is_lesson || queue.is_some() {
             let shelved = cue.messages().next().and_then(|msg| picture.at(&Anchor::Shelved(msg)));
             return shelved
-                .or_else(|| picture.at(&Anchor::Lane(queue?)))
+                .or_else(|| picture.at(&Anchor::QueueRow(queue?)))
                 .or_else(|| picture.all_at(&Anchor::Fault).next());
         }
         return if cue.is_settled {

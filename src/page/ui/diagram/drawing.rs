@@ -34,7 +34,7 @@ pub(super) fn draw(
 }
 
 pub(crate) fn topic(frame: &Frame) -> Option<TopicId> {
-    frame.stage.lanes.first().map(|lane| lane.queue.topic)
+    frame.stage.queues.first().map(|queue| queue.queue.topic)
 }
 
 pub(super) fn viewport(frame: &Frame) -> Viewport {

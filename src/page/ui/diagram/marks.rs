@@ -50,7 +50,7 @@ pub(crate) fn marks(frame: &Frame, picture: &Picture) -> Html {
     }
 
     for (anchor, rect) in picture.anchors() {
-        let Anchor::Lane(queue) = anchor else { continue };
+        let Anchor::QueueRow(queue) = anchor else { continue };
         if frame.parting.contains(queue) {
             let line = Path::at(rect.x - GAP, rect.y + GAP).v(rect.bottom() - GAP);
             add("is-different", Subject::Queue(*queue), difference(line));
@@ -71,7 +71,7 @@ fn difference(line: Path) -> Draw {
 fn traffic(flow: &Flow, picture: &Picture) -> Html {
     let mut wires = Vec::new();
     for (anchor, rect) in picture.anchors() {
-        let Anchor::Lane(queue) = anchor else { continue };
+        let Anchor::QueueRow(queue) = anchor else { continue };
         let traffic = flow.of(*queue);
         let (middle, _) = rect.centre();
 

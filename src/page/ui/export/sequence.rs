@@ -10,8 +10,8 @@ use crate::i18n::sequence::{Diagram, Step};
 use crate::ui::text_width::{cut, width_at};
 
 const TIME_W: f64 = 68.0;
-const MIN_LANE_W: f64 = 64.0;
-const DOCUMENT_LANE_W: f64 = 190.0;
+const MIN_COLUMN_W: f64 = 64.0;
+const DOCUMENT_COLUMN_W: f64 = 190.0;
 const HEAD_H: f64 = 32.0;
 const LINE_H: f64 = 15.0;
 const FONT_PX: f64 = 12.0;
@@ -21,7 +21,7 @@ const LETTER_W: f64 = 6.4;
 
 #[derive(Clone, Copy)]
 struct Layout {
-    lane_w: f64,
+    column_w: f64,
     width: f64,
     /// The colour behind a label, which hides the lifelines that it crosses.
     background: &'static str,
@@ -29,18 +29,18 @@ struct Layout {
 
 impl Layout {
     fn of(diagram: &Diagram, width: f64, background: &'static str) -> Self {
-        let lanes = diagram.lifelines.len().max(1) as f64;
-        let lane_w = ((width - TIME_W) / lanes).max(MIN_LANE_W);
-        Self { lane_w, width: TIME_W + lanes * lane_w, background }
+        let columns = diagram.lifelines.len().max(1) as f64;
+        let column_w = ((width - TIME_W) / columns).max(MIN_COLUMN_W);
+        Self { column_w, width: TIME_W + columns * column_w, background }
     }
 
     fn x(self, lifeline: usize) -> f64 {
-        TIME_W + (lifeline as f64 + 0.5) * self.lane_w
+        TIME_W + (lifeline as f64 + 0.5) * self.column_w
     }
 
     fn heads(self, diagram: &Diagram, out: &mut Writer) {
         for (index, name) in diagram.lifelines.iter().enumerate() {
-            let name = cut(name, self.lane_w - 4.0, 7.0);
+            let name = cut(name, self.column_w - 4.0, 7.0);
             text(
                 out,
                 (self.x(index), 21.0),
@@ -171,7 +171,7 @@ pub(crate) fn steps(diagram: &Diagram, from: usize, width: f64) -> String {
 
 /// Returns the whole diagram as a document, in black on white.
 pub(crate) fn document(diagram: &Diagram, language: &str) -> String {
-    let width = TIME_W + DOCUMENT_LANE_W * diagram.lifelines.len().max(2) as f64;
+    let width = TIME_W + DOCUMENT_COLUMN_W * diagram.lifelines.len().max(2) as f64;
     let layout = Layout::of(diagram, width, "#fff");
     let theme = Theme {
         background: "#fff".into(),

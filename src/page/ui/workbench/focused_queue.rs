@@ -7,7 +7,7 @@ use lockstep_scenario::Lang;
 use lockstep_sim::base::ids::{MessageQueue, MsgId};
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage::{LaneView, TokenLocation, TokenView};
+use lockstep_view::stage::{QueueView, TokenLocation, TokenView};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -44,12 +44,12 @@ pub fn use_concern(frame: &Rc<Frame>, show: impl FnOnce(MessageQueue) + 'static)
     });
 }
 
-/// Whether the step declares a message that is in no lane yet, for example while it travels.
+/// Whether the step declares a message that is in no queue yet, for example while it travels.
 fn is_awaited(frame: &Frame) -> bool {
     let focus = frame.scenario.focus(frame.beat, frame.asked);
     focus.and_then(|focus| focus.message.as_ref()).is_some_and(|label| {
         let label = label.value.to_string();
-        let mut slots = frame.stage.lanes.iter().flat_map(|lane| &lane.slots);
+        let mut slots = frame.stage.queues.iter().flat_map(|queue| &queue.slots);
         !slots.any(|slot| *slot.name.label == *label)
     })
 }
@@ -92,20 +92,21 @@ fn queue(frame: &Frame) -> Option<MessageQueue> {
 
 /// Returns the first non-empty queue, for scenarios without lesson steps.
 fn filled(frame: &Frame) -> Option<MessageQueue> {
-    let mut lanes = frame.stage.lanes.iter().filter(|_| frame.scenario.program.beats.is_empty());
-    lanes.find(|lane| lane.max > lane.min).map(|lane| lane.queue)
+    let mut queues = frame.stage.queues.iter().filter(|_| frame.scenario.program.beats.is_empty());
+    queues.find(|queue| queue.max > queue.min).map(|queue| queue.queue)
 }
 
 fn of_subject(frame: &Frame, subject: Subject) -> Option<MessageQueue> {
-    let lanes = &frame.stage.lanes;
+    let queues = &frame.stage.queues;
     match subject {
         Subject::Queue(queue) | Subject::Lock(queue) => Some(queue),
         Subject::Message(msg) => of_message(frame, msg),
         Subject::Client(client) => {
-            let its = |lane: &&LaneView| lane.rows.iter().any(|row| row.client == client);
+            let its =
+                |queue_row: &&QueueView| queue_row.rows.iter().any(|row| row.client == client);
             // Ambiguous if the client has several queues.
-            let mut its = lanes.iter().filter(its);
-            its.next().filter(|_| its.next().is_none()).map(|lane| lane.queue)
+            let mut its = queues.iter().filter(its);
+            its.next().filter(|_| its.next().is_none()).map(|queue_row| queue_row.queue)
         }
         _ => None,
     }
@@ -114,15 +115,15 @@ fn of_subject(frame: &Frame, subject: Subject) -> Option<MessageQueue> {
 /// Returns the queue that stores a message or that it was delivered from.
 fn of_message(frame: &Frame, msg: MsgId) -> Option<MessageQueue> {
     let stage = &frame.stage;
-    let lies = |lane: &&LaneView| lane.slots.iter().any(|slot| slot.name.msg == msg);
+    let lies = |queue: &&QueueView| queue.slots.iter().any(|slot| slot.name.msg == msg);
     let taken = |token: &TokenView| match token.place {
-        TokenLocation::Slot { lane, .. } | TokenLocation::Row { lane, .. }
+        TokenLocation::Slot { queue, .. } | TokenLocation::Row { queue, .. }
             if token.name.msg == msg =>
         {
-            stage.lanes.get(lane)
+            stage.queues.get(queue)
         }
         _ => None,
     };
-    let lane = stage.tokens.iter().find_map(taken).or_else(|| stage.lanes.iter().find(lies));
-    lane.map(|lane| lane.queue)
+    let queue = stage.tokens.iter().find_map(taken).or_else(|| stage.queues.iter().find(lies));
+    queue.map(|queue| queue.queue)
 }

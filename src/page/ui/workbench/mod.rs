@@ -22,4 +22,4 @@ pub(crate) mod verdicts;
 pub(crate) use {regions::regions, text::WorkbenchText};
 
 /// With more queues, Charts has a lag map.
-pub(crate) const MAX_LANES: usize = 12;
+pub(crate) const MAX_QUEUES: usize = 12;

@@ -59,7 +59,7 @@ impl Dispatcher {
                 let settings = settings.unwrap_or_else(|| Settings::of(world.shared.group(group)));
                 reader.queues.observe(world, settings, now, fact);
             } else if let Some((msg, queue, offset)) = unsubscribed(world, reader, fact) {
-                reader.queues.lane(queue).add(msg, offset, at_ms);
+                reader.queues.state(queue).add(msg, offset, at_ms);
             } else if reader.lag_changes.is_empty() {
                 continue;
             }

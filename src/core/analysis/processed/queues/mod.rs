@@ -4,7 +4,7 @@
 //! messages and its consumer group makes no progress there; [`StallKind`] has the three ways.
 
 mod dispatch;
-mod lane;
+mod state;
 mod tracker;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
@@ -15,7 +15,7 @@ use lockstep_sim::world::World;
 use super::reader::Reader;
 use super::{broadcast_consumer, Processed};
 pub(super) use dispatch::Dispatcher;
-use lane::{Lane, Step};
+use state::{QueueState, Step};
 pub(super) use tracker::Moment;
 pub(crate) use tracker::Queues;
 
@@ -52,7 +52,7 @@ pub struct QueueStall {
 /// The history of one queue in one consumer group, up to an event.
 #[derive(Clone, Copy, Debug)]
 pub struct QueueHistory<'a> {
-    lane: Option<&'a Lane>,
+    state: Option<&'a QueueState>,
     event: u32,
 }
 
@@ -62,13 +62,13 @@ impl Processed {
     pub fn queue(&self, world: &World, group: GroupId, queue: MessageQueue) -> QueueHistory<'_> {
         let event = world.event();
         let histories = self.shown_readers(world, group).into_iter().map(|reader| {
-            let history = QueueHistory { lane: reader.queues.lanes.get(&queue), event };
+            let history = QueueHistory { state: reader.queues.states.get(&queue), event };
             (is_live(world, reader), history)
         });
 
         match histories.max_by_key(|(is_live, history)| (*is_live, history.lag())) {
             Some((_, history)) => history,
-            None => QueueHistory { lane: None, event },
+            None => QueueHistory { state: None, event },
         }
     }
 
@@ -106,14 +106,16 @@ impl QueueHistory<'_> {
     /// Returns the stall that goes on at `now_ms`, which is at or after the event. Of several, it is
     /// the latest.
     pub fn stall(&self, now_ms: Ms) -> Option<QueueStall> {
-        self.lane?.ongoing_stalls(self.event, now_ms).max_by_key(|stall| stall.from_ms)
+        self.state?.ongoing_stalls(self.event, now_ms).max_by_key(|stall| stall.from_ms)
     }
 
     /// Returns the stalls up to `now_ms`, oldest first. Those that overlap are merged into the first.
     pub fn stalls(&self, now_ms: Ms) -> Vec<QueueStall> {
-        let Some(lane) = self.lane else { return Vec::new() };
-        let mut all: Vec<_> =
-            lane.ended_stalls(self.event).chain(lane.ongoing_stalls(self.event, now_ms)).collect();
+        let Some(state) = self.state else { return Vec::new() };
+        let mut all: Vec<_> = state
+            .ended_stalls(self.event)
+            .chain(state.ongoing_stalls(self.event, now_ms))
+            .collect();
         all.order_by_key(|stall| stall.from_ms);
 
         let mut merged: Vec<QueueStall> = Vec::new();
@@ -129,6 +131,6 @@ impl QueueHistory<'_> {
     }
 
     fn step_before(&self, at_ms: Ms) -> Step {
-        self.lane.map(|lane| Step::before(&lane.steps, self.event, at_ms)).unwrap_or_default()
+        self.state.map(|state| Step::before(&state.steps, self.event, at_ms)).unwrap_or_default()
     }
 }

@@ -10,7 +10,7 @@ use lockstep_sim::protocol::pop::{AckResult, PopFact};
 use lockstep_sim::runtime::names::Group;
 use lockstep_sim::world::World;
 
-use super::lane::{Call, Consumers, Lane, Step};
+use super::state::{Call, Consumers, QueueState, Step};
 use super::{BLOCKING_MS, LONG_STALL_MS};
 use crate::processed::feed::{is_scripted, retry_group};
 
@@ -49,7 +49,7 @@ impl Settings {
 /// The queues of one consumer group, or of one broadcasting consumer.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Queues {
-    pub lanes: BTreeMap<MessageQueue, Lane>,
+    pub states: BTreeMap<MessageQueue, QueueState>,
     pub(super) totals: Vec<Step>,
     /// The messages without an outcome, each with its queue unless it is on its way to a retry queue.
     places: BTreeMap<MsgId, Option<MessageQueue>>,
@@ -65,16 +65,16 @@ impl Queues {
         since_ms.filter(|_| are_active && has_automatic)
     }
 
-    pub(super) fn lane(&mut self, queue: MessageQueue) -> &mut Lane {
+    pub(super) fn state(&mut self, queue: MessageQueue) -> &mut QueueState {
         if self.changed.last() != Some(&queue) {
             self.changed.push(queue);
         }
-        self.lanes.entry(queue).or_default()
+        self.states.entry(queue).or_default()
     }
 
-    fn all_lanes(&mut self) -> impl Iterator<Item = &mut Lane> {
-        self.changed.extend(self.lanes.keys());
-        self.lanes.values_mut()
+    fn all_states(&mut self) -> impl Iterator<Item = &mut QueueState> {
+        self.changed.extend(self.states.keys());
+        self.states.values_mut()
     }
 
     /// Adds a message to the lag.
@@ -82,36 +82,36 @@ impl Queues {
         self.places.entry(msg).or_default();
         if let Some((queue, offset)) = copy {
             self.relocate(msg, Some(queue));
-            self.lane(queue).add(msg, offset, now.at_ms);
+            self.state(queue).add(msg, offset, now.at_ms);
         }
     }
 
     /// Removes a message from the lag. One that was processed is unfinished until it is acknowledged.
     pub(crate) fn release(&mut self, now: Moment, msg: MsgId, is_processed: bool) {
         let Some(Some(queue)) = self.places.remove(&msg) else { return };
-        let lane = self.lane(queue);
-        lane.lag -= 1;
+        let state = self.state(queue);
+        state.lag -= 1;
         if !is_processed {
-            lane.finish(now, msg);
+            state.finish(now, msg);
         }
     }
 
     fn relocate(&mut self, msg: MsgId, to: Option<MessageQueue>) {
         let Some(place) = self.places.get_mut(&msg) else { return };
         if let Some(queue) = std::mem::replace(place, to) {
-            self.lane(queue).lag -= 1;
+            self.state(queue).lag -= 1;
         }
         if let Some(queue) = to {
-            self.lane(queue).lag += 1;
+            self.state(queue).lag += 1;
         }
     }
 
     /// Finishes a message that has left its queue for a retry queue or the dead-letter queue.
     fn set_aside(&mut self, now: Moment, msg: MsgId) {
-        for (queue, lane) in &mut self.lanes {
-            if lane.unfinished.contains_key(&msg) {
-                lane.end_call(now, msg);
-                lane.finish(now, msg);
+        for (queue, state) in &mut self.states {
+            if state.unfinished.contains_key(&msg) {
+                state.end_call(now, msg);
+                state.finish(now, msg);
                 self.changed.push(*queue);
             }
         }
@@ -121,8 +121,8 @@ impl Queues {
     pub(crate) fn settle(&mut self, now: Moment, stopped_brokers: &[BrokerId]) {
         Step::record(&mut self.totals, now, self.places.len() as u32, false);
         for queue in self.changed.drain(..) {
-            if let Some(lane) = self.lanes.get_mut(&queue) {
-                lane.settle(now, &self.consumers, stopped_brokers.contains(&queue.broker));
+            if let Some(state) = self.states.get_mut(&queue) {
+                state.settle(now, &self.consumers, stopped_brokers.contains(&queue.broker));
             }
         }
     }
@@ -135,43 +135,43 @@ impl Queues {
             | Fact::MessageAcknowledged { client, queue, msg, .. }
                 if is_scripted(world, client)
                     && self
-                        .lanes
+                        .states
                         .get(&queue)
-                        .is_some_and(|lane| lane.is_taken_over(client, msg)) => {}
+                        .is_some_and(|state| state.is_taken_over(client, msg)) => {}
             Fact::HandlingStarted { client, queue, offset, msg, .. } => {
                 let limit_ms = (group.handle_ms.1 + 1).clamp(LONG_STALL_MS, BLOCKING_MS);
                 let slow_ms = is_ordered(world, group, client).then_some(now.at_ms + limit_ms);
 
-                let lane = self.lane(queue);
-                lane.begin_call(now, Call { client, msg, slow_ms });
+                let state = self.state(queue);
+                state.begin_call(now, Call { client, msg, slow_ms });
                 if retry_group(world, queue).is_none() {
-                    lane.add(msg, offset, now.at_ms);
+                    state.add(msg, offset, now.at_ms);
                 }
             }
             Fact::HandlingEnded { client, queue, msg, outcome, .. } => {
-                let lane = self.lane(queue);
+                let state = self.state(queue);
                 // A successor's call for the same message goes on.
-                if lane.is_taken_over(client, msg) {
+                if state.is_taken_over(client, msg) {
                     return;
                 }
 
-                lane.end_call(now, msg);
+                state.end_call(now, msg);
                 if matches!(outcome, Outcome::Success | Outcome::Commit) {
                     return;
                 }
                 if is_grpc(world, client) && !group.is_fifo {
                     // The retry comes from the retry topic.
-                    lane.finish(now, msg);
+                    state.finish(now, msg);
                 } else {
-                    lane.fail(now, msg);
+                    state.fail(now, msg);
                 }
             }
             Fact::MessageAcknowledged { queue, msg, .. } => {
-                let lane = self.lane(queue);
-                lane.end_call(now, msg);
-                lane.finish(now, msg);
+                let state = self.state(queue);
+                state.end_call(now, msg);
+                state.finish(now, msg);
             }
-            Fact::QueueSuspended { queue, until_ms, .. } => self.lane(queue).advance(until_ms),
+            Fact::QueueSuspended { queue, until_ms, .. } => self.state(queue).advance(until_ms),
             Fact::MessageScheduled { msg, .. } | Fact::SentBack { msg, .. } => {
                 self.set_aside(now, msg);
                 self.relocate(msg, None);
@@ -183,26 +183,26 @@ impl Queues {
                 self.set_aside(now, msg);
                 self.relocate(msg, Some(queue));
             }
-            Fact::MessageLost { msg, queue, .. } => self.lane(queue).interrupt(now, msg),
-            Fact::MessageDeleted { msg, queue, .. } => self.lane(queue).pass_wait_on(now, msg),
+            Fact::MessageLost { msg, queue, .. } => self.state(queue).interrupt(now, msg),
+            Fact::MessageDeleted { msg, queue, .. } => self.state(queue).pass_wait_on(now, msg),
             Fact::OffsetReset { queue, .. } => {
-                let lane = self.lane(queue);
-                if let Some(&first) = lane.unfinished.keys().next() {
-                    lane.interrupt(now, first);
+                let state = self.state(queue);
+                if let Some(&first) = state.unfinished.keys().next() {
+                    state.interrupt(now, first);
                 }
-                lane.advance(now.at_ms);
+                state.advance(now.at_ms);
             }
             Fact::OffsetCommitted { queue, offset, .. } => self.pass(now, queue, offset),
             Fact::QueueAdded { client, queue, .. } => {
-                let lane = self.lane(queue);
-                lane.owners.push(client);
-                lane.has_had_owner = true;
+                let state = self.state(queue);
+                state.owners.push(client);
+                state.has_had_owner = true;
             }
             Fact::QueueDropped { client, queue, .. } | Fact::QueueRemoved { client, queue, .. } => {
-                self.lane(queue).owners.retain(|owner| *owner != client)
+                self.state(queue).owners.retain(|owner| *owner != client)
             }
             Fact::BrokerStopped { .. } | Fact::BrokerStarted { .. } => {
-                self.changed.extend(self.lanes.keys())
+                self.changed.extend(self.states.keys())
             }
             Fact::ConsumerStarted { client } => self.on_started(world, now, client),
             Fact::ConsumerStopped { client, how } => self.on_stopped(now, client, how),
@@ -216,7 +216,7 @@ impl Queues {
         match fact {
             PopFact::Popped { queue, msg, .. } if group.is_fifo => {
                 let has_automatic = self.consumers.has_automatic;
-                if let Some(message) = self.lane(queue).unfinished.get_mut(&msg) {
+                if let Some(message) = self.state(queue).unfinished.get_mut(&msg) {
                     // Nothing waits for a scripted consumer before it asks.
                     if !has_automatic && message.popped_ms.is_none() {
                         message.since_ms = now.at_ms;
@@ -226,18 +226,18 @@ impl Queues {
                 }
             }
             PopFact::Received { client, queue, msg, .. } => {
-                let lane = self.lane(queue);
-                if let Some(message) = lane.unfinished.get_mut(&msg).filter(|_| group.is_fifo) {
+                let state = self.state(queue);
+                if let Some(message) = state.unfinished.get_mut(&msg).filter(|_| group.is_fifo) {
                     message.receiver = Some(client);
                 }
                 if is_scripted(world, client) {
-                    lane.begin_call(now, Call { client, msg, slow_ms: None });
+                    state.begin_call(now, Call { client, msg, slow_ms: None });
                 }
             }
-            PopFact::AttemptFailed { queue, next_ms, .. } => self.lane(queue).advance(next_ms),
+            PopFact::AttemptFailed { queue, next_ms, .. } => self.state(queue).advance(next_ms),
             // The response may never reach the consumer.
             PopFact::Acked { queue, msg, result: AckResult::Noted | AckResult::Below, .. } => {
-                self.lane(queue).finish(now, msg)
+                self.state(queue).finish(now, msg)
             }
             _ => {}
         }
@@ -245,19 +245,19 @@ impl Queues {
 
     /// Finishes the processed messages that the consumer offset has passed without their acks.
     fn pass(&mut self, now: Moment, queue: MessageQueue, offset: u32) {
-        let Some(lane) = self.lanes.get_mut(&queue) else { return };
-        while let Some((&msg, first)) = lane.unfinished.first_key_value() {
+        let Some(state) = self.states.get_mut(&queue) else { return };
+        while let Some((&msg, first)) = state.unfinished.first_key_value() {
             if first.offset >= offset || self.places.contains_key(&msg) {
                 break;
             }
-            lane.finish(now, msg);
+            state.finish(now, msg);
         }
         self.changed.push(queue);
     }
 
     fn set_active(&mut self, now: Moment, are_active: bool) {
         if self.consumers.are_active != are_active {
-            self.all_lanes().for_each(|lane| lane.end_idle(now, None));
+            self.all_states().for_each(|state| state.end_idle(now, None));
             self.consumers.are_active = are_active;
             self.consumers.since_ms = Some(now.at_ms);
         }
@@ -267,7 +267,7 @@ impl Queues {
         self.consumers.working.push(client);
         self.consumers.has_grpc |= is_grpc(world, client);
         self.consumers.has_automatic |= !is_scripted(world, client);
-        self.changed.extend(self.lanes.keys());
+        self.changed.extend(self.states.keys());
         self.set_active(now, true);
     }
 
@@ -282,12 +282,12 @@ impl Queues {
             self.set_active(now, false);
         }
 
-        for lane in self.all_lanes() {
-            while let Some(&call) = lane.running.iter().find(|call| call.client == client) {
-                lane.end_call(now, call.msg);
+        for state in self.all_states() {
+            while let Some(&call) = state.running.iter().find(|call| call.client == client) {
+                state.end_call(now, call.msg);
                 if how == StopKind::Hang {
                     // Its consumer is the obstacle, however long the call seems to take.
-                    lane.suspended.push(Call { slow_ms: None, ..call });
+                    state.suspended.push(Call { slow_ms: None, ..call });
                 }
             }
         }
@@ -297,12 +297,13 @@ impl Queues {
         self.consumers.hung.retain(|other| *other != client);
         self.consumers.working.push(client);
 
-        for lane in self.all_lanes() {
-            let own: Vec<_> = lane.suspended.extract_if(.., |call| call.client == client).collect();
+        for state in self.all_states() {
+            let own: Vec<_> =
+                state.suspended.extract_if(.., |call| call.client == client).collect();
             for call in own {
-                let is_taken_over = lane.running.iter().any(|other| other.msg == call.msg);
-                if lane.unfinished.contains_key(&call.msg) && !is_taken_over {
-                    lane.begin_call(now, call);
+                let is_taken_over = state.running.iter().any(|other| other.msg == call.msg);
+                if state.unfinished.contains_key(&call.msg) && !is_taken_over {
+                    state.begin_call(now, call);
                 }
             }
         }

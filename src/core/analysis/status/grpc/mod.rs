@@ -9,20 +9,20 @@ use in_flight::{block, delivered, in_flight, longer};
 pub(crate) use in_flight::{blocked, comes_again, is_acked, is_open, lowest_open, open_before};
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::nodes::broker::Broker;
-use lockstep_sim::nodes::consumer::grpc::{GrpcClient, Lane, LaneState};
+use lockstep_sim::nodes::consumer::grpc::{GrpcClient, Sequence, SequenceState};
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::pop_packet::Act;
 use lockstep_sim::world::World;
 
 use super::{calls, finished, Doing, Reason, Run};
 
-/// Returns the reason if a consumer has a message: in a call, in a lane, or held by the
+/// Returns the reason if a consumer has a message: in a call, in a sequence, or held by the
 /// application.
 pub(crate) fn in_flight_reason(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -> Option<Reason> {
     let id = client.id;
     let call = calls::rescued(run.world, client, msg)
         .or_else(|| client.calls.iter().find(|c| c.delivery.handle.msg == msg));
-    let lane = client.lanes.iter().find(|l| l.messages.iter().any(|d| d.handle.msg == msg));
+    let sequence = client.sequences.iter().find(|l| l.messages.iter().any(|d| d.handle.msg == msg));
     let held = client.held(msg).filter(|d| {
         let queue = d.handle.queue;
         let broker = &run.world.brokers[queue.broker.index()];
@@ -33,7 +33,7 @@ pub(crate) fn in_flight_reason(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -
             && d.handle.visible_ms() > run.now_ms()
             && awaits_reset(broker, run.world, client.group, queue).is_none()
     });
-    if client.status == Status::Hanging && (call.is_some() || lane.is_some()) {
+    if client.status == Status::Hanging && (call.is_some() || sequence.is_some()) {
         return Some(Reason::Hangs { client: id });
     }
     if let Some(call) = call {
@@ -57,18 +57,18 @@ pub(crate) fn in_flight_reason(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -
             (false, _) => Reason::Next { client: id },
         });
     }
-    if let Some(lane) = lane {
-        return in_lane(run, client, lane, msg);
+    if let Some(sequence) = sequence {
+        return in_sequence(run, client, sequence, msg);
     }
     held.map(|d| Reason::Held { client: id, until_ms: d.handle.visible_ms() })
 }
 
-/// Returns the queue and offset of a message in a consumer's call or lane, while the broker keeps
+/// Returns the queue and offset of a message in a consumer's call or sequence, while the broker keeps
 /// it invisible for that consumer.
 pub(crate) fn holds(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -> Option<(MessageQueue, i64)> {
     let calls = client.calls.iter().map(|c| &c.delivery);
-    let lanes = client.lanes.iter().flat_map(|l| &l.messages);
-    let handle = calls.chain(lanes).map(|d| d.handle).find(|h| h.msg == msg)?;
+    let sequences = client.sequences.iter().flat_map(|l| &l.messages);
+    let handle = calls.chain(sequences).map(|d| d.handle).find(|h| h.msg == msg)?;
     let (queue, offset, group) = (handle.queue, handle.offset, client.group);
     let broker = run.world.brokers.get(queue.broker.index())?;
     let until_ms = in_flight(broker, run.world, group, queue, offset)?;
@@ -77,28 +77,35 @@ pub(crate) fn holds(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -> Option<(M
     is_held.then_some((queue, offset))
 }
 
-fn in_lane(run: &Run<'_>, client: &GrpcClient, lane: &Lane, msg: MsgId) -> Option<Reason> {
+fn in_sequence(
+    run: &Run<'_>,
+    client: &GrpcClient,
+    sequence: &Sequence,
+    msg: MsgId,
+) -> Option<Reason> {
     let id = client.id;
-    let place = lane.messages.iter().position(|d| d.handle.msg == msg)?;
-    let front = lane.messages.front()?.handle.msg;
+    let place = sequence.messages.iter().position(|d| d.handle.msg == msg)?;
+    let front = sequence.messages.front()?.handle.msg;
     if place > 0 {
         let between = place as u32 - 1;
         let same_group = same_group(run.world, front, msg);
-        let doing = doing(client, lane, run.now_ms());
+        let doing = doing(client, sequence, run.now_ms());
         return Some(Reason::Behind { client: id, head: front, doing, between, same_group });
     }
-    Some(match lane.state {
-        LaneState::Ready if client.pool_waiting.contains(&lane.number) => {
+    Some(match sequence.state {
+        SequenceState::Ready if client.pool_waiting.contains(&sequence.number) => {
             Reason::NoThread { client: id, threads: client.threads }
         }
-        LaneState::Ready | LaneState::Calling => Reason::Next { client: id },
-        LaneState::BackOff { until_ms } => {
-            // During back-off, the lane's counter already refers to the next attempt.
-            let attempt = lane.attempt.saturating_sub(1);
+        SequenceState::Ready | SequenceState::Calling => Reason::Next { client: id },
+        SequenceState::BackOff { until_ms } => {
+            // During back-off, the sequence's counter already refers to the next attempt.
+            let attempt = sequence.attempt.saturating_sub(1);
             Reason::BackOff { client: id, attempt, until_ms }
         }
-        LaneState::Acting { act } => acting(run.world, id, lane, (act, None)),
-        LaneState::ActAgain { act, at_ms } => acting(run.world, id, lane, (act, Some(at_ms))),
+        SequenceState::Acting { act } => acting(run.world, id, sequence, (act, None)),
+        SequenceState::ActAgain { act, at_ms } => {
+            acting(run.world, id, sequence, (act, Some(at_ms)))
+        }
     })
 }
 
@@ -107,10 +114,10 @@ fn in_lane(run: &Run<'_>, client: &GrpcClient, lane: &Lane, msg: MsgId) -> Optio
 fn acting(
     world: &World,
     client: ClientId,
-    lane: &Lane,
+    sequence: &Sequence,
     (act, again_ms): (Act, Option<Ms>),
 ) -> Reason {
-    let queue = lane.messages.front().map(|delivered| delivered.handle.queue);
+    let queue = sequence.messages.front().map(|delivered| delivered.handle.queue);
     let read_queues = |q: MessageQueue| world.shared.names.topics[q.topic.index()].read_queues;
     match queue.filter(|q| act == Act::Ack && q.id >= read_queues(*q)) {
         Some(queue) => Reason::NotReadable { queue, read_queues: read_queues(queue) },
@@ -118,16 +125,15 @@ fn acting(
     }
 }
 
-fn doing(client: &GrpcClient, lane: &Lane, now_ms: Ms) -> Doing {
-    match lane.state {
-        LaneState::BackOff { until_ms } => Doing::BackOff { until_ms },
-        LaneState::Acting { act: Act::Dead } | LaneState::ActAgain { act: Act::Dead, .. } => {
-            Doing::SendingBack
-        }
-        LaneState::Acting { .. } | LaneState::ActAgain { .. } => Doing::Acting,
-        LaneState::Ready | LaneState::Calling => {
-            let call = client.calls.iter().find(|c| c.lane == lane.number && c.running);
-            let waiting = match client.pool_waiting.contains(&lane.number) {
+fn doing(client: &GrpcClient, sequence: &Sequence, now_ms: Ms) -> Doing {
+    match sequence.state {
+        SequenceState::BackOff { until_ms } => Doing::BackOff { until_ms },
+        SequenceState::Acting { act: Act::Dead }
+        | SequenceState::ActAgain { act: Act::Dead, .. } => Doing::SendingBack,
+        SequenceState::Acting { .. } | SequenceState::ActAgain { .. } => Doing::Acting,
+        SequenceState::Ready | SequenceState::Calling => {
+            let call = client.calls.iter().find(|c| c.sequence == sequence.number && c.running);
+            let waiting = match client.pool_waiting.contains(&sequence.number) {
                 true => Doing::NoThread { threads: client.threads },
                 false => Doing::Waits,
             };

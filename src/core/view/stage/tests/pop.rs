@@ -27,22 +27,22 @@ fn a_delivered_batch_is_with_its_consumer_and_blocks_the_queue() {
     // A1 was delivered alone to the pending receive; the rest form the next batch.
     let view = stage(FIFO, 3_800, 8);
     assert!(view.group.as_ref().is_some_and(|group| group.pop && group.pop_orderly));
-    let lane = &view.lanes[0];
+    let queue = &view.queues[0];
     let expected = [
         ("A1", SlotState::Done),
         ("B1", SlotState::Away),
         ("A2", SlotState::Away),
         ("B2", SlotState::Away),
     ];
-    assert_eq!(states(lane), named(&expected));
-    match &lane.lock {
+    assert_eq!(states(queue), named(&expected));
+    match &queue.lock {
         LockView::Block { name, from_ms, until_ms } => {
             assert_eq!((&*name.label, *from_ms, *until_ms), ("B1", 3_700, 63_700));
         }
         other => panic!("{other:?}"),
     }
-    // Nothing has failed, so the lane is not stalled.
-    assert_eq!(lane.stands, None);
+    // Nothing has failed, so the queue is not stalled.
+    assert_eq!(queue.stands, None);
     let consumer = &view.consumers[0];
     assert_eq!((consumer.kind, consumer.cached, consumer.rows), (ConsumerKind::Push, 3, 1));
     let hold = hold(&view, 0);
@@ -60,28 +60,28 @@ fn a_delivered_batch_is_with_its_consumer_and_blocks_the_queue() {
 #[test]
 fn a_failed_message_backs_off_in_its_client_and_holds_the_queue_back() {
     let view = stage(FIFO, 5_000, 8);
-    let lane = &view.lanes[0];
+    let queue = &view.queues[0];
     let expected = [
         ("A1", SlotState::Done),
         ("B1", SlotState::Done),
         ("A2", SlotState::Away),
         ("B2", SlotState::Away),
     ];
-    assert_eq!(states(lane), named(&expected));
-    match &lane.stands {
+    assert_eq!(states(queue), named(&expected));
+    match &queue.stands {
         Some(StallCause::BackOff { name, from_ms, until_ms }) => {
             assert_eq!((&*name.label, *from_ms, *until_ms), ("A2", 4_900, 6_900));
         }
         other => panic!("{other:?}"),
     }
-    assert_eq!(lane.since_ms, Some(4_900));
+    assert_eq!(queue.since_ms, Some(4_900));
     let hold = hold(&view, 0);
     assert_eq!((hold.attempt, hold.messages.len()), (2, 2));
     assert_eq!(hold.state, HoldState::BackOff { from_ms: 4_900, until_ms: 6_900 });
     assert_eq!(place_of(&view, "A2")[0].1, TokenState::Retry(1));
     let again = stage(FIFO, 7_000, 8);
-    assert!(matches!(&again.lanes[0].stands, Some(StallCause::Retrying { .. })));
-    assert_eq!(stage(FIFO, 20_000, 8).lanes[0].lock, LockView::Open);
+    assert!(matches!(&again.queues[0].stands, Some(StallCause::Retrying { .. })));
+    assert_eq!(stage(FIFO, 20_000, 8).queues[0].lock, LockView::Open);
 }
 
 #[test]
@@ -99,20 +99,23 @@ run until 30s
     let view = stage(text, 3_000, 8);
     assert_eq!(hold(&view, 0).state, HoldState::InHand);
     assert_eq!(place_of(&view, "A1")[0].1, TokenState::Held);
-    assert_eq!(view.lanes[0].stands, None);
+    assert_eq!(view.queues[0].stands, None);
     let view = stage(text, 5_000, 8);
-    assert!(matches!(&view.lanes[0].stands, Some(StallCause::Unacknowledged { .. })));
+    assert!(matches!(&view.queues[0].stands, Some(StallCause::Unacknowledged { .. })));
     let hidden = SlotState::Invisible { from_ms: 2_000, until_ms: 12_000 };
     let expected = [("A1", hidden), ("A2", SlotState::Blocked), ("A3", SlotState::Blocked)];
-    assert_eq!(states(&view.lanes[0]), named(&expected));
-    assert_eq!(view.lanes[0].since_ms, Some(2_000));
+    assert_eq!(states(&view.queues[0]), named(&expected));
+    assert_eq!(view.queues[0].since_ms, Some(2_000));
     assert!(view.consumers.is_empty());
     // The lock-free timer has fired.
     let view = stage(text, 13_000, 8);
     let expected =
         [("A1", SlotState::Retry(1)), ("A2", SlotState::Ready), ("A3", SlotState::Ready)];
-    assert_eq!(states(&view.lanes[0]), named(&expected));
-    assert_eq!((view.lanes[0].lock.clone(), view.lanes[0].stands.clone()), (LockView::Open, None));
+    assert_eq!(states(&view.queues[0]), named(&expected));
+    assert_eq!(
+        (view.queues[0].lock.clone(), view.queues[0].stands.clone()),
+        (LockView::Open, None)
+    );
 }
 
 #[test]
@@ -140,8 +143,8 @@ run until 30s
     assert_eq!(consumer.polls, (1, 25_000));
     assert_eq!(view.proxies[0].polls, 1);
     // The second queue has no message left in flight.
-    assert_eq!(view.lanes[1].lock, LockView::Open);
-    assert!(matches!(&view.lanes[0].lock, LockView::Block { until_ms: 63_000, .. }));
+    assert_eq!(view.queues[1].lock, LockView::Open);
+    assert!(matches!(&view.queues[0].lock, LockView::Block { until_ms: 63_000, .. }));
 }
 
 #[test]
@@ -158,7 +161,7 @@ run until 30s
 ";
     let view = stage(text, 3_000, 8);
     let expected = [("A1", SlotState::Away), ("A2", SlotState::Blocked), ("B1", SlotState::Ready)];
-    assert_eq!(states(&view.lanes[0]), named(&expected));
+    assert_eq!(states(&view.queues[0]), named(&expected));
 }
 
 #[test]
@@ -176,14 +179,14 @@ at 4s c1 crashes
 run until 30s
 ";
     let view = stage(text, 5_000, 8);
-    let lane = &view.lanes[0];
-    assert_eq!((lane.lock.clone(), lane.next), (LockView::None, 2));
+    let queue = &view.queues[0];
+    assert_eq!((queue.lock.clone(), queue.next), (LockView::None, 2));
     let hidden = SlotState::Invisible { from_ms: 2_000, until_ms: 12_000 };
     let expected = [("A1", hidden), ("A2", SlotState::Done), ("A3", SlotState::Ready)];
-    assert_eq!(states(lane), named(&expected));
-    // After the revive, the retry queue has its own lane.
+    assert_eq!(states(queue), named(&expected));
+    // After the revive, the retry queue is drawn too.
     let view = stage(text, 20_000, 8);
-    let retry = view.lanes.iter().find(|lane| lane.retry).expect("the retry topic is a lane");
+    let retry = view.queues.iter().find(|queue| queue.retry).expect("the retry topic is drawn");
     assert_eq!(states(retry), named(&[("A1", SlotState::Ready)]));
 }
 
@@ -199,10 +202,10 @@ at 3s reset billing in q0 to offset 4
 run until 60s
 ";
     let view = stage(text, 4_000, 8);
-    assert_eq!(view.lanes[0].reset, Some(4));
-    assert_eq!(view.lanes[0].next, 4);
+    assert_eq!(view.queues[0].reset, Some(4));
+    assert_eq!(view.queues[0].next, 4);
     let later = stage(text, 60_000, 8);
-    assert_eq!(later.lanes[0].reset, None);
+    assert_eq!(later.queues[0].reset, None);
 }
 
 #[test]
@@ -219,16 +222,16 @@ at 6s reset billing in q0 to offset 0
 run until 60s
 ";
     let view = stage(text, 5_000, 8);
-    assert!(matches!(&view.lanes[0].lock, LockView::Block { until_ms: 32_000, .. }));
+    assert!(matches!(&view.queues[0].lock, LockView::Block { until_ms: 32_000, .. }));
     // The next receive discards the block and reads from the beginning.
     let view = stage(text, 7_000, 8);
-    let lane = &view.lanes[0];
+    let queue = &view.queues[0];
     assert_eq!(
-        (lane.lock.clone(), lane.stands.clone(), lane.reset),
+        (queue.lock.clone(), queue.stands.clone(), queue.reset),
         (LockView::Open, None, Some(0))
     );
     let ready = ["A1", "A2", "A3", "A4"].map(|label| (label, SlotState::Ready));
-    assert_eq!(states(lane), named(&ready));
+    assert_eq!(states(queue), named(&ready));
 }
 
 #[test]
@@ -243,11 +246,11 @@ at 2s disk 90% full
 run until 3m
 ";
     let view = stage(text, 120_000, 8);
-    let lane = &view.lanes[0];
-    assert!(lane.min > 0 && lane.min < lane.max, "{} {}", lane.min, lane.max);
-    assert_eq!((lane.first, lane.deleted), (lane.min - 2.min(lane.min), 2.min(lane.min)));
-    assert_eq!(lane.slots.first().map(|slot| slot.offset), Some(lane.min));
-    assert_eq!(lane.shown(), lane.deleted + lane.slots.len() as i64);
+    let queue = &view.queues[0];
+    assert!(queue.min > 0 && queue.min < queue.max, "{} {}", queue.min, queue.max);
+    assert_eq!((queue.first, queue.deleted), (queue.min - 2.min(queue.min), 2.min(queue.min)));
+    assert_eq!(queue.slots.first().map(|slot| slot.offset), Some(queue.min));
+    assert_eq!(queue.shown(), queue.deleted + queue.slots.len() as i64);
 }
 
 #[test]
@@ -269,13 +272,13 @@ run until 60s
     let member = &other.members[0];
     assert_eq!((&*member.name, member.cached), ("a1", 1));
     assert_eq!(member.names.iter().map(|(n, _)| &*n.label).collect::<Vec<_>>(), ["A1"]);
-    assert!(view.lanes.iter().any(|lane| lane.others == [('a', 0)]));
+    assert!(view.queues.iter().any(|queue| queue.others == [('a', 0)]));
     // One token for each message: the other group adds none.
     assert!(view.tokens.iter().all(|token| token.copy == 0));
 }
 
 #[test]
-fn lanes_are_grouped_by_broker_and_show_read_write_access() {
+fn queues_are_grouped_by_broker_and_show_read_write_access() {
     let text = "\
 topic orders FIFO 2 queues
 group billing reads orders orderly
@@ -286,14 +289,14 @@ at 6s b2 stops
 run until 20s
 ";
     let view = stage(text, 10_000, 8);
-    let brokers: Vec<_> = view.brokers.iter().map(|b| (&*b.name, b.up, b.first_lane)).collect();
+    let brokers: Vec<_> = view.brokers.iter().map(|b| (&*b.name, b.up, b.first_queue)).collect();
     assert_eq!(brokers, [("broker", true, 0), ("b2", false, 2)]);
-    let lanes: Vec<_> = view.lanes.iter().map(|l| (&*l.name, l.readable, l.writable)).collect();
+    let queues: Vec<_> = view.queues.iter().map(|l| (&*l.name, l.readable, l.writable)).collect();
     assert_eq!(
-        lanes,
+        queues,
         [("q0", true, true), ("q1", true, false), ("q0", true, true), ("q1", true, false)]
     );
-    assert_eq!(view.lanes.iter().map(|l| l.up).collect::<Vec<_>>(), [true, true, false, false]);
+    assert_eq!(view.queues.iter().map(|l| l.up).collect::<Vec<_>>(), [true, true, false, false]);
 }
 
 #[test]

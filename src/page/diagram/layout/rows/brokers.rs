@@ -31,7 +31,7 @@ const PROXY_GAP_EM: f64 = 1.2;
 /// The positions that the other columns align with.
 pub(super) struct Placed {
     /// The card of each queue, in the order of the scene.
-    pub lanes: Vec<Rect>,
+    pub queues: Vec<Rect>,
     pub bottom: f64,
 }
 
@@ -65,7 +65,7 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
     let cells = queue::Widths::new(context, metrics, column.w);
 
     let line_height = |line: &Line<'_>| match line {
-        Line::Queue(index) if context.cue.is_lesson && !scene.lanes[*index].is_used() => {
+        Line::Queue(index) if context.cue.is_lesson && !scene.queues[*index].is_used() => {
             metrics.strip_pitch()
         }
         _ => pitch,
@@ -78,7 +78,7 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
     // Where the rows scroll, the empty queues would push the busy ones out of view.
     if sections.iter().map(height).sum::<f64>() > column.h {
         let is_empty =
-            |line: &Line<'_>| matches!(line, Line::Queue(index) if !scene.lanes[*index].is_busy);
+            |line: &Line<'_>| matches!(line, Line::Queue(index) if !scene.queues[*index].is_busy);
         for section in &mut sections {
             let queues = section.lines.partition_point(|line| matches!(line, Line::Queue(_)));
             section.lines[..queues].order_by_key(is_empty);
@@ -104,7 +104,7 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
         area = area.inner(frame_w, 0.0);
     }
 
-    let mut lanes = vec![Rect::default(); scene.lanes.len()];
+    let mut rows = vec![Rect::default(); scene.queues.len()];
     for section in &sections {
         let mut zone = area.take_top(height(section));
         area.take_top(SECTION_GAP);
@@ -124,8 +124,8 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
             rect.take_bottom(metrics.row_gap());
             match line {
                 Line::Queue(index) => {
-                    lanes[*index] =
-                        queue::draw(context, picture, &scene.lanes[*index], rect, &cells)
+                    rows[*index] =
+                        queue::draw(context, picture, &scene.queues[*index], rect, &cells)
                 }
                 Line::Shelf(own) | Line::Slave(own) => shelf::draw(context, picture, own, rect),
             }
@@ -134,7 +134,7 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, mut column: Re
 
     column = column.below(area.y);
     footer(context, picture, &mut column);
-    Placed { lanes, bottom: column.y - SECTION_GAP }
+    Placed { queues: rows, bottom: column.y - SECTION_GAP }
 }
 
 fn bottom_padding(metrics: Metrics) -> f64 {
@@ -218,7 +218,7 @@ fn sections<'a>(context: &Context<'a>) -> Vec<Section<'a>> {
     for host in &scene.brokers {
         let is_host = |broker| host.id == ActionTarget::Broker(broker);
         let queues =
-            (0..scene.lanes.len()).filter(|index| is_host(scene.lanes[*index].queue.broker));
+            (0..scene.queues.len()).filter(|index| is_host(scene.queues[*index].queue.broker));
         let slaves = scene.slaves.iter().filter(|slave| slave.master.is_some_and(is_host));
 
         let mut lines: Vec<_> = queues.map(Line::Queue).collect();
@@ -283,7 +283,7 @@ fn legend(context: &Context<'_>, picture: &mut Picture, mut line: Rect) {
     context.offset_legend(picture, &mut line);
 
     // The messages of a broker that is down are grey too, whatever their state.
-    let mut chips = context.scene.lanes.iter().flat_map(|lane| &lane.strip.chips);
+    let mut chips = context.scene.queues.iter().flat_map(|queue| &queue.strip.chips);
     if chips.any(|chip| chip.is_offline) {
         return;
     }

@@ -32,8 +32,8 @@ pub(super) fn place(
     }
 
     column.h = column.h.max(brokers.bottom - column.y);
-    let mut cards = stacked(context, metrics, column, &brokers.lanes);
-    if let Some(aligned) = aligned(context, metrics, column, &brokers.lanes) {
+    let mut cards = stacked(context, metrics, column, &brokers.queues);
+    if let Some(aligned) = aligned(context, metrics, column, &brokers.queues) {
         // Stacking is better than making a diagram scroll that would otherwise fit.
         let limit = column.bottom() + metrics.gap();
         let is_scrolling = bottom(&cards) > limit || column.bottom() > metrics.height;
@@ -66,10 +66,11 @@ fn aligned<'a>(
 
     for consumer in &scene.consumers {
         let mut lines = Vec::new();
-        for (lane, row) in scene.lanes.iter().zip(rows).filter(|(lane, _)| consumer.holds(lane)) {
-            let own = consumer.tasks.iter().filter(|task| task.sources == [lane.queue]);
+        for (queue, row) in scene.queues.iter().zip(rows).filter(|(queue, _)| consumer.holds(queue))
+        {
+            let own = consumer.tasks.iter().filter(|task| task.sources == [queue.queue]);
             let rect = Rect { x: column.x, w: column.w, ..*row };
-            lines.push(Line { rect, queue: Some(lane.queue), tasks: own.collect() });
+            lines.push(Line { rect, queue: Some(queue.queue), tasks: own.collect() });
         }
 
         let mut card = Card { consumer, rect: column, lines, hidden: 0 };

@@ -133,7 +133,7 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     }
 
     let mut queues = above(columns.brokers);
-    if let Some(lock) = scene.lanes.iter().find_map(|lane| lane.lock()) {
+    if let Some(lock) = scene.queues.iter().find_map(|queue| queue.lock()) {
         let title =
             if lock.is_order_block { context.text.invisible_time() } else { context.stage.lock() };
         let mut titles = vec![title.into()];

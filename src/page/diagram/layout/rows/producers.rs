@@ -107,10 +107,10 @@ pub(super) fn place_routes(context: &Context<'_>, picture: &mut Picture, mut col
     }
 
     column.x -= metrics.pad();
-    for lane in &scene.lanes {
-        let Some(row) = picture.at(&Anchor::Lane(lane.queue)) else { continue };
+    for queue in &scene.queues {
+        let Some(row) = picture.at(&Anchor::QueueRow(queue.queue)) else { continue };
         let routes: Vec<_> =
-            scene.routes.iter().filter(|route| route.queue == Some(lane.queue)).collect();
+            scene.routes.iter().filter(|route| route.queue == Some(queue.queue)).collect();
         let mut band = Rect { y: row.y, h: row.h, ..column };
 
         let has_keys = context.cue.parts.keys && column.w + 1.0 >= KEY_EM * metrics.px;

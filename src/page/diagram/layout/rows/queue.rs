@@ -6,7 +6,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
     strip, Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Style,
 };
-use crate::diagram::scene::{Lane, Lock, Reader, Status, Tone, Words};
+use crate::diagram::scene::{Lock, QueueRow, Reader, Status, Tone, Words};
 
 /// Width of a lock with its owner and time, and of its short form in a narrow column.
 const LOCK_EM: f64 = 9.4;
@@ -34,14 +34,14 @@ pub(super) struct Widths {
 
 impl Widths {
     pub(super) fn new(context: &Context<'_>, metrics: Metrics, column_w: f64) -> Self {
-        let names = context.scene.lanes.iter().filter_map(|lane| lane.names.first());
+        let names = context.scene.queues.iter().filter_map(|queue| queue.names.first());
         let widest =
             names.map(|name| metrics.measure(Style::Strong, &name.text)).fold(0.0, f64::max);
         let has_long_status = context.cue.is_lesson && !is_narrow(metrics, column_w);
 
         // A name may also take the room of the tokens that no queue ever has.
         let lock = lock_width(context, metrics, column_w);
-        let most_tokens = context.scene.lanes.iter().map(|lane| lane.strip.final_len).max();
+        let most_tokens = context.scene.queues.iter().map(|queue| queue.strip.final_len).max();
         let unused =
             column_w - lock - metrics.pad() - metrics.strip_width(most_tokens.unwrap_or(0));
 
@@ -62,7 +62,7 @@ pub(super) fn lock_width(context: &Context<'_>, metrics: Metrics, column_w: f64)
     let has_locks = if context.cue.is_lesson {
         context.cue.reserved.locks && scene.can_lock
     } else {
-        scene.lanes.iter().any(|lane| lane.lock().is_some())
+        scene.queues.iter().any(|queue| queue.lock().is_some())
     };
 
     if !has_locks {
@@ -78,45 +78,45 @@ pub(super) fn lock_width(context: &Context<'_>, metrics: Metrics, column_w: f64)
 pub(super) fn draw(
     context: &Context<'_>,
     picture: &mut Picture,
-    lane: &Lane,
+    queue: &QueueRow,
     mut card: Rect,
     widths: &Widths,
 ) -> Rect {
     let metrics = picture.metrics;
     let mut lock_cells = card.take_right(widths.lock);
-    let is_stalled = lane.lag.tone == Tone::Waiting;
+    let is_stalled = queue.lag.tone == Tone::Waiting;
     let class = if is_stalled && !context.cue.is_lesson { "card is-stalled" } else { "card" };
-    context.panel(picture, class, card, Some(Subject::Queue(lane.queue)), lane.rank);
-    picture.anchor(Anchor::Lane(lane.queue), card);
+    context.panel(picture, class, card, Some(Subject::Queue(queue.queue)), queue.rank);
+    picture.anchor(Anchor::QueueRow(queue.queue), card);
     if is_stalled {
         picture.anchor(Anchor::Fault, card);
     }
 
-    let mut band = labels(context, picture, lane, card, widths);
+    let mut band = labels(context, picture, queue, card, widths);
     if card.h >= metrics.token.1 {
         let most = if metrics.detail == Detail::Strips { MAX_STRIP_TOKENS } else { usize::MAX };
         band.w = band.w.min(metrics.strip_width(most));
 
-        let cells = strip::window(picture, &lane.strip, band, strip::ONE_LINE);
-        context.stored_messages(picture, lane, &cells);
+        let cells = strip::window(picture, &queue.strip, band, strip::ONE_LINE);
+        context.stored_messages(picture, queue, &cells);
     }
 
-    let lock_h = lock_cells.h / lane.readers.len().max(1) as f64;
-    for reader in lane.readers.iter().filter(|_| widths.lock > 0.0) {
+    let lock_h = lock_cells.h / queue.readers.len().max(1) as f64;
+    for reader in queue.readers.iter().filter(|_| widths.lock > 0.0) {
         let cell = lock_cells.take_top(lock_h);
         if let Some(lock) = &reader.lock {
-            draw_lock(context, picture, lane, lock, cell);
+            draw_lock(context, picture, queue, lock, cell);
         }
     }
     card
 }
 
-fn status(context: &Context<'_>, lane: &Lane) -> Status {
-    let mut status = if context.cue.is_lesson { lane.status.clone() } else { lane.lag.clone() };
+fn status(context: &Context<'_>, queue: &QueueRow) -> Status {
+    let mut status = if context.cue.is_lesson { queue.status.clone() } else { queue.lag.clone() };
 
     // A row has no line for each of its consumer groups.
-    if lane.readers.len() > 1 && context.cue.parts.offsets {
-        let offsets = lane
+    if queue.readers.len() > 1 && context.cue.parts.offsets {
+        let offsets = queue
             .readers
             .iter()
             .filter_map(|reader| Some(format!("{} {}", reader.name, reader.committed?)));
@@ -124,19 +124,19 @@ fn status(context: &Context<'_>, lane: &Lane) -> Status {
         let all =
             all.map(|all| context.text.about(context.diagram.committed_offset(), &all).into());
 
-        let chosen = lane.readers.iter().filter(|reader| Some(reader.group) == lane.group);
+        let chosen = queue.readers.iter().filter(|reader| Some(reader.group) == queue.group);
         status
             .words
             .splice(..0, all.into_iter().chain(chosen.flat_map(|reader| reader.label.clone())));
-    } else if let ([_, _, ..], Some(stalled)) = (&lane.readers[..], only_stalled(lane)) {
+    } else if let ([_, _, ..], Some(stalled)) = (&queue.readers[..], only_stalled(queue)) {
         status.words.insert(0, stalled.label[0].clone());
     }
     status
 }
 
 /// Returns the consumer group for which a queue is stalled, unless it is for none or for several.
-fn only_stalled(lane: &Lane) -> Option<&Reader> {
-    let mut stalled = lane.readers.iter().filter(|reader| reader.is_stalled);
+fn only_stalled(queue: &QueueRow) -> Option<&Reader> {
+    let mut stalled = queue.readers.iter().filter(|reader| reader.is_stalled);
     stalled.next().filter(|_| stalled.next().is_none())
 }
 
@@ -144,23 +144,27 @@ fn only_stalled(lane: &Lane) -> Option<&Reader> {
 fn labels(
     context: &Context<'_>,
     picture: &mut Picture,
-    lane: &Lane,
+    queue: &QueueRow,
     mut rest: Rect,
     widths: &Widths,
 ) -> Rect {
     let metrics = picture.metrics;
-    let status = &status(context, lane);
+    let status = &status(context, queue);
     rest.take_left(metrics.pad());
 
-    if context.cue.is_lesson && !lane.is_used() && status.tone == Tone::Alert {
-        let name_w =
-            picture.text(Rect { w: widths.name, ..rest }, Style::Strong, Align::Start, &lane.names);
+    if context.cue.is_lesson && !queue.is_used() && status.tone == Tone::Alert {
+        let name_w = picture.text(
+            Rect { w: widths.name, ..rest },
+            Style::Strong,
+            Align::Start,
+            &queue.names,
+        );
         rest.take_left(name_w);
         picture.status(rest.inner(metrics.pad(), 0.0), Align::End, status);
         return Rect { w: 0.0, ..rest };
     }
 
-    let stays_empty = context.cue.is_lesson && !lane.is_used();
+    let stays_empty = context.cue.is_lesson && !queue.is_used();
     let room = rest.w - if stays_empty { 0.0 } else { metrics.strip_width(1) };
     let needed = picture.least_width(status).ceil();
     let is_crowded =
@@ -168,17 +172,17 @@ fn labels(
     if is_crowded && rest.h >= metrics.two_lines() {
         let cell = rest.take_left((widths.name.max(needed) + MARKER_ROOM).min(room));
         let mut lines = cell.centred(cell.w, 2.0 * metrics.line());
-        picture.text(lines.take_top(metrics.line()), Style::Strong, Align::Start, &lane.names);
+        picture.text(lines.take_top(metrics.line()), Style::Strong, Align::Start, &queue.names);
         picture.status(lines, Align::Start, status);
         return rest;
     }
 
     let name = rest.take_left(widths.name.min(room));
-    picture.text(name, Style::Strong, Align::Start, &lane.names);
+    picture.text(name, Style::Strong, Align::Start, &queue.names);
 
     // The status takes the room of the tokens that the queue never has.
     let wanted = if is_crowded { needed } else { widths.status.max(needed) };
-    let unused = rest.w - metrics.strip_width(lane.strip.final_len);
+    let unused = rest.w - metrics.strip_width(queue.strip.final_len);
     let mut cell = rest.take_right((wanted + metrics.pad()).max(unused).min(room - name.w));
     cell.take_right(metrics.pad());
 
@@ -193,7 +197,7 @@ fn labels(
 fn draw_lock(
     context: &Context<'_>,
     picture: &mut Picture,
-    lane: &Lane,
+    queue: &QueueRow,
     lock: &Lock,
     mut cell: Rect,
 ) {
@@ -203,7 +207,7 @@ fn draw_lock(
     let gap = if is_short { metrics.gap() / 2.0 } else { metrics.gap() };
 
     cell.take_left(2.0 * gap);
-    context.lock_ring(picture, lane.queue, lock, cell.take_left(side).centred(side, side));
+    context.lock_ring(picture, queue.queue, lock, cell.take_left(side).centred(side, side));
     cell.take_left(gap);
 
     let owner = lock.names.last().map_or("", |words| &words.text);
@@ -227,5 +231,5 @@ fn draw_lock(
         cell.x - start
             + picture.optional_text(cell, lock.left.tone.into(), Align::Start, &lock.left.words)
     };
-    picture.anchor(Anchor::LockText(lane.queue, lock.group), Rect { x: start, w: used, ..cell });
+    picture.anchor(Anchor::LockText(queue.queue, lock.group), Rect { x: start, w: used, ..cell });
 }

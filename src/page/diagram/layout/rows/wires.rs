@@ -134,10 +134,10 @@ pub(super) fn sends(context: &Context<'_>, picture: &mut Picture, trunk: f64) {
             joints.push(route.middle());
         }
         let has_unrouted =
-            scene.lanes.iter().any(|lane| is_host(lane.queue.broker) && !lane.producers.is_empty())
+            scene.queues.iter().any(|row| is_host(row.queue.broker) && !row.producers.is_empty())
                 || scene.routes.iter().any(|route| route.queue.is_none() && !route.is_invalid);
         let is_written = !context.cue.is_lesson
-            || scene.lanes.iter().any(|lane| is_host(lane.queue.broker) && lane.is_used());
+            || scene.queues.iter().any(|row| is_host(row.queue.broker) && row.is_used());
         if is_written && (ends.is_empty() || has_unrouted) || is_cut {
             let y = zone.y + context.host_height(picture.metrics) / 2.0;
             elbow(picture, link, (trunk, y), trunk, (zone.x, y));
@@ -163,7 +163,7 @@ fn highlight_send(context: &Context<'_>, picture: &mut Picture, trunk: f64) {
     });
 
     let card = picture.at(&Anchor::Producer(path.producer));
-    let row = picture.at(&Anchor::Lane(path.queue));
+    let row = picture.at(&Anchor::QueueRow(path.queue));
     if let (Some(card), Some(row), false) = (card, row, is_cut) {
         elbow(picture, Link::Active, (card.right(), card.middle()), trunk, (row.x, row.middle()));
     }
@@ -184,7 +184,7 @@ fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         match *anchor {
             Anchor::Inlet(id, queue, link) => inlets.push((id, queue, link, *rect)),
             Anchor::Cache(id, broker) => cuts.push((id, broker)),
-            Anchor::Lane(queue) => _ = rows.insert(queue, *rect),
+            Anchor::QueueRow(queue) => _ = rows.insert(queue, *rect),
             Anchor::Lock(queue, group) => _ = rings.insert((queue, group), *rect),
             Anchor::LockText(queue, group) => _ = texts.insert((queue, group), *rect),
             _ => {}
@@ -193,13 +193,15 @@ fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
 
     // The wires of several groups and topics would merge, and seem to join any of them.
     let scene = context.scene;
-    let topic = scene.lanes.first().map(|lane| lane.queue.topic);
-    if context.cue.is_lesson && scene.lanes.iter().any(|lane| Some(lane.queue.topic) != topic) {
+    let topic = scene.queues.first().map(|queue_row| queue_row.queue.topic);
+    if context.cue.is_lesson
+        && scene.queues.iter().any(|queue_row| Some(queue_row.queue.topic) != topic)
+    {
         inlets.retain(|(id, queue, ..)| {
             let consumer = scene.consumers.iter().find(|consumer| consumer.id == Some(*id));
-            let lane = scene.lanes.iter().find(|lane| lane.queue == *queue);
-            lane.zip(consumer).is_none_or(|(lane, consumer)| {
-                lane.readers.first().map(|reader| reader.group) == Some(consumer.group)
+            let queue_row = scene.queues.iter().find(|queue_row| queue_row.queue == *queue);
+            queue_row.zip(consumer).is_none_or(|(queue_row, consumer)| {
+                queue_row.readers.first().map(|reader| reader.group) == Some(consumer.group)
             })
         });
     }
@@ -217,9 +219,9 @@ fn deliveries(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         let y = rings.get(&lock).unwrap_or(row).middle();
 
         let mut start = row.right();
-        let mut ends = [Anchor::Lane(queue), Anchor::Consumer(id)];
+        let mut ends = [Anchor::QueueRow(queue), Anchor::Consumer(id)];
         if let Some((ring, text)) = rings.get(&lock).zip(texts.get(&lock)) {
-            let to_lock = [Anchor::Lane(queue), Anchor::Lock(queue, consumer.group)];
+            let to_lock = [Anchor::QueueRow(queue), Anchor::Lock(queue, consumer.group)];
             picture.connect(to_lock, class(link), Path::at(start, y).h(ring.x), None);
             ends[0] = Anchor::LockText(queue, consumer.group);
             start = (text.right() + metrics.gap()).min(channel);

@@ -9,7 +9,7 @@ use crate::diagram::layout::boxes::{choose, strongest};
 use crate::diagram::layout::{
     ruler, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
 };
-use crate::diagram::scene::{Lane, Shelf, ShelfKind, IN_USE, UNUSED};
+use crate::diagram::scene::{QueueRow, Shelf, ShelfKind, IN_USE, UNUSED};
 
 /// More queues than this that stay empty do not make the tokens smaller. A lesson counts them instead.
 const MAX_UNUSED: usize = 2;
@@ -21,7 +21,7 @@ pub(super) struct Stack {
     /// The frames of the broker and its proxy.
     pub zone: Rect,
     /// Each queue that is drawn, by its index in the scene.
-    pub lanes: Vec<(usize, Rect)>,
+    pub queues: Vec<(usize, Rect)>,
     ruler: Option<Rect>,
     shelves: Option<Rect>,
     count: Option<Rect>,
@@ -93,8 +93,8 @@ pub(super) fn height(
     let extent = scene.extent;
     let is_lesson = context.cue.is_lesson;
 
-    let lane_h = metrics.strip_height() + context.below_tokens(metrics, need);
-    let mut parts = vec![lane_h; extent.used_queues];
+    let queue_h = metrics.strip_height() + context.below_tokens(metrics, need);
+    let mut parts = vec![queue_h; extent.used_queues];
     if !is_lesson || need == Need::Whole && extent.empty_queues <= MAX_UNUSED {
         parts.extend(vec![metrics.slim_height(); extent.empty_queues]);
     } else if extent.empty_queues > 0 {
@@ -139,7 +139,7 @@ impl Spare {
 
 /// The parts of the column that have room, and their heights.
 struct Contents {
-    lanes: Vec<usize>,
+    queues: Vec<usize>,
     has_shelves: bool,
     has_lower: bool,
     below_tokens: f64,
@@ -147,8 +147,8 @@ struct Contents {
     spare: Spare,
 }
 
-fn lane_height(metrics: Metrics, lane: &Lane, below_tokens: f64) -> f64 {
-    if lane.is_used() {
+fn queue_height(metrics: Metrics, queue: &QueueRow, below_tokens: f64) -> f64 {
+    if queue.is_used() {
         metrics.strip_height() + below_tokens
     } else {
         metrics.slim_height()
@@ -171,21 +171,21 @@ impl Contents {
             || scene.extent.used_queues == 0
             || height(context, metrics, columns, Need::Whole) - metrics.line() - gap + empty_h
                 <= column_h;
-        let lane = |lane: &Lane| {
-            let is_counted = !has_empty && lane.rank >= UNUSED;
+        let queue = |queue: &QueueRow| {
+            let is_counted = !has_empty && queue.rank >= UNUSED;
             (
-                lane.rank,
+                queue.rank,
                 if is_counted {
                     f64::INFINITY
                 } else {
-                    lane_height(metrics, lane, below_tokens) + gap
+                    queue_height(metrics, queue, below_tokens) + gap
                 },
             )
         };
-        let mut items: Vec<_> = scene.lanes.iter().map(lane).collect();
+        let mut items: Vec<_> = scene.queues.iter().map(queue).collect();
 
         // The most relevant queue comes before any shelf.
-        for index in strongest(scene.lanes.iter().map(|lane| lane.rank), 1) {
+        for index in strongest(scene.queues.iter().map(|queue| queue.rank), 1) {
             items[index].0 = 0;
         }
         let bands = [
@@ -198,15 +198,15 @@ impl Contents {
         }));
 
         let count_h = metrics.line() + gap;
-        let mut lanes = choose(&items, room, count_h);
-        let used: f64 = lanes.iter().map(|index| items[*index].1).sum();
+        let mut queues = choose(&items, room, count_h);
+        let used: f64 = queues.iter().map(|index| items[*index].1).sum();
         let mut has_band =
-            |index: usize| lanes.pop_if(|last| *last == index).is_some() && items[index].1 > 0.0;
-        let has_lower = has_band(scene.lanes.len() + 1);
-        let has_shelves = has_band(scene.lanes.len());
+            |index: usize| queues.pop_if(|last| *last == index).is_some() && items[index].1 > 0.0;
+        let has_lower = has_band(scene.queues.len() + 1);
+        let has_shelves = has_band(scene.queues.len());
 
-        let spare = room - used - if lanes.len() < scene.lanes.len() { count_h } else { 0.0 };
-        Self { lanes, has_shelves, has_lower, below_tokens, ruler_rows: 0, spare: Spare(spare) }
+        let spare = room - used - if queues.len() < scene.queues.len() { count_h } else { 0.0 };
+        Self { queues, has_shelves, has_lower, below_tokens, ruler_rows: 0, spare: Spare(spare) }
     }
 
     /// Adds the words below the tokens and the table of delay levels, as far as they have room.
@@ -221,7 +221,7 @@ impl Contents {
             self.add_ruler_rows(metrics, most_rows.min(1));
         }
 
-        let used = self.lanes.iter().filter(|index| scene.lanes[**index].is_used()).count();
+        let used = self.queues.iter().filter(|index| scene.queues[**index].is_used()).count();
         for below in [context.labels_height(metrics), context.below_tokens(metrics, Need::Whole)] {
             if below > self.below_tokens
                 && self.spare.take(used as f64 * (below - self.below_tokens))
@@ -258,7 +258,7 @@ impl Stack {
         let wide = full_width(columns);
         let mut contents = Contents::least(context, metrics, columns);
         contents.grow(context, metrics, columns);
-        let Contents { lanes, has_shelves, has_lower, below_tokens, ruler_rows, mut spare } =
+        let Contents { queues, has_shelves, has_lower, below_tokens, ruler_rows, mut spare } =
             contents;
 
         let head = hosts::head(context, metrics);
@@ -266,8 +266,8 @@ impl Stack {
         let mut lead =
             spare.share(if has_shelves { 0.0 } else { alignment.first_line - own_line }, 1);
 
-        let is_used = |index: &usize| scene.lanes[*index].is_used();
-        let stretches = lanes.array_windows().filter(|[a, b]| is_used(a) && is_used(b)).count();
+        let is_used = |index: &usize| scene.queues[*index].is_used();
+        let stretches = queues.array_windows().filter(|[a, b]| is_used(a) && is_used(b)).count();
         let stretch =
             spare.share(alignment.pitch - metrics.strip_height() - below_tokens - gap, stretches);
 
@@ -278,7 +278,7 @@ impl Stack {
         // The playground's controls stay at the top.
         let mut rest = columns.broker;
         if context.cue.playground.is_none() {
-            let empty = lanes.iter().take_while(|index| !is_used(index)).count();
+            let empty = queues.iter().take_while(|index| !is_used(index)).count();
             let latest =
                 alignment.latest_line - own_line - empty as f64 * (metrics.slim_height() + gap);
             rest.take_top((spare.0 / 2.0).min(latest).max(0.0).floor());
@@ -295,16 +295,16 @@ impl Stack {
             has_shelves.then(|| next(above_locks, metrics.strip_height(), gap + RELEASE_GAP));
 
         let mut placed = Vec::new();
-        for (position, index) in lanes.iter().enumerate() {
-            let is_stretched = is_used(index) && lanes.get(position + 1).is_some_and(is_used);
-            let h = lane_height(metrics, &scene.lanes[*index], below_tokens);
+        for (position, index) in queues.iter().enumerate() {
+            let is_stretched = is_used(index) && queues.get(position + 1).is_some_and(is_used);
+            let h = queue_height(metrics, &scene.queues[*index], below_tokens);
             placed.push((
                 *index,
                 next(columns.queues, h, if is_stretched { gap + stretch } else { gap }),
             ));
         }
         let count =
-            (lanes.len() < scene.lanes.len()).then(|| next(columns.queues, metrics.line(), gap));
+            (queues.len() < scene.queues.len()).then(|| next(columns.queues, metrics.line(), gap));
 
         // A slave is a broker of its own, and so lies below its master's frame.
         let has_slaves = has_lower && !scene.slaves.is_empty();
@@ -317,7 +317,7 @@ impl Stack {
         }
 
         let zone = Rect { y: top, h: bottom - top, ..columns.broker };
-        Self { zone, lanes: placed, ruler, shelves, count, hint, lower }
+        Self { zone, queues: placed, ruler, shelves, count, hint, lower }
     }
 
     /// Returns the height of the middle of a queue's tokens, unless it has none.
@@ -327,8 +327,8 @@ impl Stack {
         metrics: Metrics,
         index: usize,
     ) -> Option<f64> {
-        let (_, rect) = self.lanes.iter().find(|(own, _)| *own == index)?;
-        context.scene.lanes[index].is_used().then(|| metrics.token_band(*rect).middle())
+        let (_, rect) = self.queues.iter().find(|(own, _)| *own == index)?;
+        context.scene.queues[index].is_used().then(|| metrics.token_band(*rect).middle())
     }
 
     /// Draws everything but the locks.
@@ -342,8 +342,8 @@ impl Stack {
         if let Some(band) = self.shelves.filter(|_| cue.parts.delay_levels) {
             draw_shelves(context, picture, &Vec::from_iter(&scene.shelves), band);
         }
-        for (index, rect) in &self.lanes {
-            context.lane(picture, &scene.lanes[*index], *rect);
+        for (index, rect) in &self.queues {
+            context.queue(picture, &scene.queues[*index], *rect);
         }
         if let Some(band) = self.lower {
             draw_shelves(context, picture, &lower_shelves(context), band);
@@ -351,10 +351,10 @@ impl Stack {
 
         picture.start_decoration();
         if let Some(line) = self.count {
-            let hidden = scene.lanes.len() - self.lanes.len();
+            let hidden = scene.queues.len() - self.queues.len();
             let shown =
-                self.lanes.iter().filter(|(index, _)| scene.lanes[*index].is_used()).count();
-            let label = if shown < scene.lanes.iter().filter(|lane| lane.is_used()).count() {
+                self.queues.iter().filter(|(index, _)| scene.queues[*index].is_used()).count();
+            let label = if shown < scene.queues.iter().filter(|queue| queue.is_used()).count() {
                 context.text.more_queues(hidden)
             } else {
                 context.text.empty_queues(hidden)

@@ -81,7 +81,7 @@ impl Widths {
         let px = sizes.queues.px;
         let is_playground = context.cue.playground.is_some();
 
-        let longest = scene.lanes.iter().map(|lane| lane.strip.final_len).max().unwrap_or(0);
+        let longest = scene.queues.iter().map(|queue| queue.strip.final_len).max().unwrap_or(0);
         let (in_queue, in_row) =
             if is_playground { (OPEN_ROOM, NEEDED_IN_ROW) } else { (longest, scene.longest_row) };
         let queue_w = |count: usize| sizes.queues.strip_width(count.min(in_queue).max(1));

@@ -10,7 +10,7 @@ use super::plan::Need;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{align, choose, Aligned};
 use crate::diagram::layout::{Area as _, Context, Metrics};
-use crate::diagram::scene::{Consumer, Lane};
+use crate::diagram::scene::{Consumer, QueueRow};
 
 /// The weights with which a slot claims the height of its queue.
 const HOLDER: f64 = 10_000.0;
@@ -172,7 +172,7 @@ impl<'a, 'b> Growth<'a, 'b> {
 /// The heights of the tokens of the queues, and the middle of all of them.
 #[derive(Clone, Copy)]
 pub(super) struct Levels<'a> {
-    pub queues: &'a [(&'a Lane, f64)],
+    pub queues: &'a [(&'a QueueRow, f64)],
     pub middle: f64,
 }
 
@@ -184,9 +184,10 @@ impl Levels<'_> {
         let queue = task.and_then(|index| consumer.tasks[*index].queue());
         let queue = queue.filter(|_| consumer.has_queue_tasks);
 
-        let is_own =
-            |(lane, _): &&(&Lane, f64)| queue.map_or(consumer.holds(lane), |own| own == lane.queue);
-        let own: Vec<&(&Lane, f64)> = self.queues.iter().filter(is_own).collect();
+        let is_own = |(row, _): &&(&QueueRow, f64)| {
+            queue.map_or(consumer.holds(row), |own| own == row.queue)
+        };
+        let own: Vec<&(&QueueRow, f64)> = self.queues.iter().filter(is_own).collect();
         if own.is_empty() {
             let is_running = consumer.id.is_some() && !tile.lines.is_empty();
             return (self.middle, if is_running { RUNNING } else { ABSENT });

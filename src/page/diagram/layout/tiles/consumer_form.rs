@@ -3,7 +3,7 @@
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::strongest;
 use crate::diagram::layout::{Anchor, Area as _, Context, Metrics, Picture, Shape};
-use crate::diagram::scene::{Cache, Consumer, Lane};
+use crate::diagram::scene::{Cache, Consumer, QueueRow};
 
 /// The parts of a consumer that have room.
 #[derive(Clone, Copy)]
@@ -113,9 +113,9 @@ impl<'a> Tile<'a> {
     }
 
     /// Returns the height of the slot that serves a queue, or else of all its slots.
-    pub(super) fn line_of(&self, lane: &Lane) -> f64 {
+    pub(super) fn line_of(&self, queue: &QueueRow) -> f64 {
         let serves = |line: &&Line<'_>| {
-            line.tasks.iter().any(|index| self.consumer.tasks[*index].sources == [lane.queue])
+            line.tasks.iter().any(|index| self.consumer.tasks[*index].sources == [queue.queue])
         };
         let own = self.lines.iter().find(serves).filter(|_| self.consumer.has_queue_tasks);
         own.map_or(self.slots().middle(), |line| line.y)

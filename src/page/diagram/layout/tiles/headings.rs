@@ -67,7 +67,7 @@ pub(super) fn switch_height(context: &Context<'_>, metrics: Metrics) -> f64 {
 }
 
 fn lock_headings(context: &Context<'_>) -> Vec<Words> {
-    match context.scene.lanes.iter().find_map(|lane| lane.lock()) {
+    match context.scene.queues.iter().find_map(|queue| queue.lock()) {
         Some(lock) if lock.is_order_block => {
             vec![context.text.invisible_time().into(), context.diagram.invisible().into()]
         }

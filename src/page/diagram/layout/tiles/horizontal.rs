@@ -14,7 +14,7 @@ use crate::diagram::layout::boxes::{choose, stack, Area as _};
 use crate::diagram::layout::metrics::USUAL_TOKEN;
 use crate::diagram::layout::picture::{Anchor, Picture, Shape};
 use crate::diagram::layout::{Context, Metrics};
-use crate::diagram::scene::{Lane, Row};
+use crate::diagram::scene::{QueueRow, Row};
 
 /// The entries of a row that larger tokens must leave visible.
 const NEEDED_ENTRIES: usize = 6;
@@ -25,8 +25,8 @@ pub(super) fn place(context: &Context<'_>, picture: &mut Picture, plan: &Plan) {
     let metrics = sizes.queues;
 
     let broker = Stack::of(context, metrics, columns, &alignment(context, plan));
-    let line = |(index, lane)| Some((lane, broker.line(context, metrics, index)?));
-    let queues: Vec<(&Lane, f64)> = scene.lanes.iter().enumerate().filter_map(line).collect();
+    let line = |(index, queue)| Some((queue, broker.line(context, metrics, index)?));
+    let queues: Vec<(&QueueRow, f64)> = scene.queues.iter().enumerate().filter_map(line).collect();
     let ends = queues.first().zip(queues.last());
     let middle = ends.map_or(broker.zone.middle(), |(first, last)| first.1.midpoint(last.1));
 
@@ -195,7 +195,7 @@ fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect, middle: f6
         let siblings = || others.iter().filter(|other| other.queue == route.queue);
         let nth = siblings().position(|other| other.series == route.series).unwrap_or(0);
         let beside = match route.queue {
-            Some(queue) => picture.at(&Anchor::Lane(queue)).zip(picture.queue_line(queue)),
+            Some(queue) => picture.at(&Anchor::QueueRow(queue)).zip(picture.queue_line(queue)),
             None => Some((column, middle)),
         };
         let Some((beside, line)) = beside else { continue };

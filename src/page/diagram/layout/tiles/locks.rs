@@ -6,7 +6,7 @@ use super::consumer_form::Tile;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{align, Aligned};
 use crate::diagram::layout::{Align, Anchor, Area as _, Context, Picture, Spacing};
-use crate::diagram::scene::{Lane, Lock, Reader, Status, Tone};
+use crate::diagram::scene::{Lock, QueueRow, Reader, Status, Tone};
 
 /// The side of a ring below its texts, in token heights, and of one beside them, in font sizes.
 const RING_TOKENS: f64 = 0.72;
@@ -23,7 +23,7 @@ impl Context<'_> {
     pub(super) fn locks_beside(
         &self,
         picture: &mut Picture,
-        queues: &[(&Lane, f64)],
+        queues: &[(&QueueRow, f64)],
         tiles: &[Tile<'_>],
         column: Rect,
     ) {
@@ -31,11 +31,11 @@ impl Context<'_> {
         let has_groups = self.scene.extent.readers > 1;
 
         let mut all = Vec::new();
-        for &(lane, y) in queues {
-            for reader in &lane.readers {
+        for &(queue, y) in queues {
+            for reader in &queue.readers {
                 let Some(lock) = &reader.lock else { continue };
-                let wanted_y = holders_line(lane, lock, tiles).filter(|_| has_groups).unwrap_or(y);
-                all.push((lane, reader, lock, wanted_y));
+                let wanted_y = holders_line(queue, lock, tiles).filter(|_| has_groups).unwrap_or(y);
+                all.push((queue, reader, lock, wanted_y));
             }
         }
         all.order_by_key(|(.., y)| *y as usize);
@@ -53,25 +53,25 @@ impl Context<'_> {
             all.iter().map(|(.., y)| *y).collect()
         };
 
-        for ((lane, reader, lock, _), y) in all.into_iter().zip(lines) {
+        for ((queue, reader, lock, _), y) in all.into_iter().zip(lines) {
             let line = Rect { y, h: 0.0, ..column };
             if metrics.spacing == Spacing::Roomy && !has_groups {
-                self.lock_below_texts(picture, lane, lock, line);
+                self.lock_below_texts(picture, queue, lock, line);
             } else {
-                self.lock_before_texts(picture, (lane, reader, lock), line);
+                self.lock_before_texts(picture, (queue, reader, lock), line);
             }
         }
     }
 
-    fn lock_below_texts(&self, picture: &mut Picture, lane: &Lane, lock: &Lock, line: Rect) {
+    fn lock_below_texts(&self, picture: &mut Picture, queue: &QueueRow, lock: &Lock, line: Rect) {
         let metrics = picture.metrics;
         let side = (metrics.token.1 * RING_TOKENS).round();
         let ring = line.centred(side, side);
-        self.lock_ring(picture, lane.queue, lock, ring);
+        self.lock_ring(picture, queue.queue, lock, ring);
 
         let h = 2.0 * metrics.line();
         let mut texts = Rect { y: ring.y - TEXT_GAP - h, h, ..line.inner(2.0, 0.0) };
-        picture.anchor(Anchor::LockText(lane.queue, lock.group), texts);
+        picture.anchor(Anchor::LockText(queue.queue, lock.group), texts);
         for status in [&lock.note, &lock.left].into_iter().filter(|status| !status.words.is_empty())
         {
             picture.status(texts.take_bottom(metrics.line()), Align::Middle, status);
@@ -82,7 +82,7 @@ impl Context<'_> {
     fn lock_before_texts(
         &self,
         picture: &mut Picture,
-        (lane, reader, lock): (&Lane, &Reader, &Lock),
+        (queue, reader, lock): (&QueueRow, &Reader, &Lock),
         mut line: Rect,
     ) {
         let metrics = picture.metrics;
@@ -90,31 +90,32 @@ impl Context<'_> {
 
         // The wires of several groups cross before their rings.
         line.take_left(if self.scene.extent.readers > 1 { side } else { TEXT_GAP });
-        self.lock_ring(picture, lane.queue, lock, line.take_left(side).centred(side, side));
+        self.lock_ring(picture, queue.queue, lock, line.take_left(side).centred(side, side));
 
         let mut texts = line.centred(line.w - TEXT_GAP, 2.0 * (metrics.line() + 2.0));
-        picture.anchor(Anchor::LockText(lane.queue, reader.group), texts);
+        picture.anchor(Anchor::LockText(queue.queue, reader.group), texts);
         picture.status(texts.take_top(metrics.line()), Align::Start, &lock.left);
         picture.status(texts.take_bottom(metrics.line()), Align::Start, &lock.note);
     }
 
     /// Draws the locks of a queue on a phone: side by side, each before its texts.
-    pub(super) fn locks_below(&self, picture: &mut Picture, lane: &Lane, band: Rect) {
+    pub(super) fn locks_below(&self, picture: &mut Picture, queue: &QueueRow, band: Rect) {
         let metrics = picture.metrics;
-        let is_shared = lane.readers.len() > 1;
-        for (reader, cell) in lane.readers.iter().zip(band.columns(lane.readers.len(), TEXT_GAP)) {
+        let is_shared = queue.readers.len() > 1;
+        for (reader, cell) in queue.readers.iter().zip(band.columns(queue.readers.len(), TEXT_GAP))
+        {
             let Some(lock) = &reader.lock else { continue };
             let ring = if is_shared {
                 Rect { w: SHARED_PHONE_RING, ..cell }.centred(SHARED_PHONE_RING, SHARED_PHONE_RING)
             } else {
                 cell.centred(PHONE_RING, PHONE_RING)
             };
-            self.lock_ring(picture, lane.queue, lock, ring);
+            self.lock_ring(picture, queue.queue, lock, ring);
 
             let x = ring.right() + TEXT_GAP;
             let w = cell.right() + TEXT_GAP - x;
             let mut texts = Rect { x, w, ..ring }.centred(w, 2.0 * metrics.line());
-            picture.anchor(Anchor::LockText(lane.queue, reader.group), texts);
+            picture.anchor(Anchor::LockText(queue.queue, reader.group), texts);
 
             // Among several, the group and the owner matter more than the time, which the ring shows too.
             let owner = Status::new(Tone::Quiet, lock.names.last().cloned());
@@ -137,9 +138,9 @@ impl Context<'_> {
 }
 
 /// Returns the height of the slot to which a lock leads: its owner's, or else one of its consumer group.
-fn holders_line(lane: &Lane, lock: &Lock, tiles: &[Tile<'_>]) -> Option<f64> {
+fn holders_line(queue: &QueueRow, lock: &Lock, tiles: &[Tile<'_>]) -> Option<f64> {
     let mut members = tiles.iter().filter(|tile| tile.consumer.group == lock.group);
     let is_owner = |tile: &&Tile<'_>| lock.owner.is_some_and(|id| tile.consumer.ids.contains(&id));
     let tile = members.clone().find(is_owner).or(members.next())?;
-    Some(tile.line_of(lane))
+    Some(tile.line_of(queue))
 }

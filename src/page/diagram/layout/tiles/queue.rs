@@ -8,7 +8,7 @@ use crate::diagram::layout::strip::Cell;
 use crate::diagram::layout::{
     offsets, strip, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Spacing, Style,
 };
-use crate::diagram::scene::{Chip, Flag, Lane, Reader, Status, Tone, Words};
+use crate::diagram::scene::{Chip, Flag, QueueRow, Reader, Status, Tone, Words};
 use crate::state::message::MessageState;
 
 /// The classes of the free slots, which fade so that a queue does not seem to have a capacity.
@@ -55,60 +55,64 @@ impl Context<'_> {
             + if has_flag { FLAG_GAP + metrics.flag_height(lines) } else { 0.0 }
     }
 
-    pub(super) fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
+    pub(super) fn queue(&self, picture: &mut Picture, queue: &QueueRow, rect: Rect) {
         let metrics = picture.metrics;
-        self.panel(picture, "card", rect, Some(Subject::Queue(lane.queue)), lane.rank);
-        picture.anchor(Anchor::Lane(lane.queue), rect);
-        if !lane.is_used() {
+        self.panel(picture, "card", rect, Some(Subject::Queue(queue.queue)), queue.rank);
+        picture.anchor(Anchor::QueueRow(queue.queue), rect);
+        if !queue.is_used() {
             let line = rect.inner(metrics.pad(), 0.0);
-            return Self::title(picture, line, &lane.title, &self.lane_status(lane));
+            return Self::title(picture, line, &queue.title, &self.queue_status(queue));
         }
 
         let tokens = metrics.token_band(rect);
-        let cells = strip::window(picture, &lane.strip, tokens, strip::ONE_LINE);
+        let cells = strip::window(picture, &queue.strip, tokens, strip::ONE_LINE);
         let mut below = rect.grown(-metrics.pad()).below(tokens.bottom());
         let has_labels = below.h + 0.5 >= metrics.label_height();
         below.take_top(metrics.label_height() - metrics.line());
 
-        let flag = lane.flag.as_ref().and_then(|flag| {
+        let flag = queue.flag.as_ref().and_then(|flag| {
             let room = below.below(below.y + metrics.line() + FLAG_GAP);
             let pole = offsets::bar(metrics, &cells, Some(flag.offset))?;
             (room.h + 0.5 >= metrics.flag_height(1.0)).then_some((flag, pole, room))
         });
-        let status = flag.map_or_else(|| self.lane_status(lane), |(flag, ..)| flag.status.clone());
-        Self::title(picture, metrics.title_line(rect), &lane.title, &status);
+        let status =
+            flag.map_or_else(|| self.queue_status(queue), |(flag, ..)| flag.status.clone());
+        Self::title(picture, metrics.title_line(rect), &queue.title, &status);
 
-        free_slots(picture, &cells[cells.partition_point(|cell| cell.position < lane.strip.len)..]);
-        self.stored_messages(picture, lane, &cells);
+        free_slots(
+            picture,
+            &cells[cells.partition_point(|cell| cell.position < queue.strip.len)..],
+        );
+        self.stored_messages(picture, queue, &cells);
         if let Some((flag, pole, room)) = flag {
             draw_flag(picture, flag, pole, room);
         }
 
-        if has_labels && lane.readers.len() > 1 {
-            self.readers(picture, lane, below);
+        if has_labels && queue.readers.len() > 1 {
+            self.readers(picture, queue, below);
         } else if has_labels {
-            self.labels(picture, lane, &cells, below.take_top(metrics.line()));
+            self.labels(picture, queue, &cells, below.take_top(metrics.line()));
         }
     }
 
     /// Draws the offset or the state of each message below its token.
-    fn labels(&self, picture: &mut Picture, lane: &Lane, cells: &[Cell<'_>], line: Rect) {
+    fn labels(&self, picture: &mut Picture, queue: &QueueRow, cells: &[Cell<'_>], line: Rect) {
         let metrics = picture.metrics;
-        let has_offsets = self.cue.parts.offsets || lane.brokers_view.is_some();
+        let has_offsets = self.cue.parts.offsets || queue.brokers_view.is_some();
 
         // Neighbouring words must not run together, or touch the pole of a flag.
         let room = metrics.token.0 + metrics.gap() - 6.0;
         let has_states = metrics.measure(Style::Note, self.stage.in_flight()) <= room;
-        let longest_offset = self.text.offset(&lane.strip.len.to_string());
+        let longest_offset = self.text.offset(&queue.strip.len.to_string());
         let names_offsets = metrics.measure(Style::Note, &longest_offset) <= room;
 
         for Cell { position, rect, chip } in cells {
             let words: Vec<Words> = match chip {
-                _ if has_offsets && *position < lane.strip.len => {
+                _ if has_offsets && *position < queue.strip.len => {
                     let offset = position.to_string();
                     vec![if names_offsets { self.text.offset(&offset) } else { offset }.into()]
                 }
-                Some(chip) if has_states => self.state_words(lane, chip).map(Words::from).into(),
+                Some(chip) if has_states => self.state_words(queue, chip).map(Words::from).into(),
                 _ => continue,
             };
             let cell = Rect { y: line.y, h: line.h, ..*rect }.centred(room, line.h);
@@ -118,9 +122,9 @@ impl Context<'_> {
 
     /// Names the consumer groups in the order of their circles on the tokens. The circle of a group is
     /// ticked if that has committed all of them.
-    fn readers(&self, picture: &mut Picture, lane: &Lane, mut area: Rect) {
+    fn readers(&self, picture: &mut Picture, queue: &QueueRow, mut area: Rect) {
         let metrics = picture.metrics;
-        let count = lane.readers.len();
+        let count = queue.readers.len();
         let sign_w = metrics.px + 4.0;
         let entry_w = |reader: &Reader| {
             let widths = reader.label.iter().map(|words| metrics.measure(Style::Note, &words.text));
@@ -129,7 +133,7 @@ impl Context<'_> {
 
         let has_lines = area.h + 0.5 >= count as f64 * metrics.line() && self.cue.parts.offsets;
         let mut line = Rect { h: metrics.line(), ..area };
-        let wanted_w: f64 = lane.readers.iter().map(entry_w).sum();
+        let wanted_w: f64 = queue.readers.iter().map(entry_w).sum();
         let heading = self.diagram.committed_by();
         if !has_lines && metrics.measure(Style::Note, heading) + wanted_w <= line.w {
             picture.lead(&mut line, Style::Note, heading);
@@ -141,11 +145,11 @@ impl Context<'_> {
             let room = scale * entry_w(reader) - sign_w - metrics.pad() + 1.0;
             reader.label.iter().all(|words| metrics.measure(Style::Note, &words.text) > room)
         };
-        if self.cue.is_lesson && !has_lines && lane.readers.iter().any(is_cut) {
+        if self.cue.is_lesson && !has_lines && queue.readers.iter().any(is_cut) {
             return;
         }
 
-        for reader in &lane.readers {
+        for reader in &queue.readers {
             let mut cell = if has_lines {
                 area.take_top(metrics.line())
             } else {
@@ -153,7 +157,7 @@ impl Context<'_> {
                 Rect { w: cell.w - metrics.pad() + 1.0, ..cell }
             };
 
-            let is_ticked = reader.committed.is_some_and(|offset| offset >= lane.strip.len.max(1));
+            let is_ticked = reader.committed.is_some_and(|offset| offset >= queue.strip.len.max(1));
             let sign = Rect { w: metrics.px, ..cell.take_left(sign_w) };
             picture.add(Shape::Tick(is_ticked), sign.centred(metrics.px, metrics.px));
             picture.text(cell, Style::Note, Align::Start, &reader.label);
@@ -161,19 +165,19 @@ impl Context<'_> {
     }
 
     /// A queue that stays empty has no wire, so its status says which consumer of its only group has it.
-    fn lane_status(&self, lane: &Lane) -> Status {
+    fn queue_status(&self, queue: &QueueRow) -> Status {
         let consumers = &self.scene.consumers;
-        let mut status = lane.status.clone();
+        let mut status = queue.status.clone();
         let has_one_owner = consumers.len() > 1 && self.scene.extent.readers <= 1;
-        if lane.is_used() || status.tone != Tone::Quiet || !has_one_owner {
+        if queue.is_used() || status.tone != Tone::Quiet || !has_one_owner {
             return status;
         }
 
-        let holder = consumers.iter().find(|consumer| consumer.holds(lane));
-        if let (Some(holder), Some(state)) = (holder, lane.status.words.first()) {
+        let holder = consumers.iter().find(|consumer| consumer.holds(queue));
+        if let (Some(holder), Some(state)) = (holder, queue.status.words.first()) {
             let owner = if !holder.has_ended {
                 self.diagram.owned_by(&holder.name)
-            } else if lane.lock().is_some_and(|lock| lock.owner.is_some()) {
+            } else if queue.lock().is_some_and(|lock| lock.owner.is_some()) {
                 self.diagram.locked_by(&holder.name)
             } else {
                 return status;
@@ -184,16 +188,16 @@ impl Context<'_> {
     }
 
     /// Returns the word for a stored message's state, and its abbreviation.
-    fn state_words(&self, lane: &Lane, chip: &Chip) -> [&'static str; 2] {
+    fn state_words(&self, queue: &QueueRow, chip: &Chip) -> [&'static str; 2] {
         let word = match chip.drawn_state() {
             // Until the broker revives the message, the projection extends its time by 1 ms.
             MessageState::Invisible { until_ms, .. } if until_ms <= self.scene.now_ms + 1 => {
                 self.text.lock_expired()
             }
-            MessageState::Ready | MessageState::Cached if self.was_processed(lane, chip) => {
+            MessageState::Ready | MessageState::Cached if self.was_processed(queue, chip) => {
                 self.diagram.to_repeat()
             }
-            MessageState::Ready if lane.is_held_back => self.text.queued(),
+            MessageState::Ready if queue.is_held_back => self.text.queued(),
             // What follows a failure can be the answer to a question.
             MessageState::WaitingForRetry(_) => self.text.slot_retry(),
             state => return state.words(self.text.0),
@@ -202,10 +206,10 @@ impl Context<'_> {
     }
 
     /// Whether the Processed column has a message that its queue will deliver.
-    fn was_processed(&self, lane: &Lane, chip: &Chip) -> bool {
-        let rows = self.scene.rows.iter().filter(|row| Some(row.group) == lane.group);
+    fn was_processed(&self, queue: &QueueRow, chip: &Chip) -> bool {
+        let rows = self.scene.rows.iter().filter(|row| Some(row.group) == queue.group);
         let mut processed = rows.flat_map(|row| &row.strip.chips).filter(|other| !other.is_gap());
-        lane.has_offset && processed.any(|other| other.name.msg == chip.name.msg)
+        queue.has_offset && processed.any(|other| other.name.msg == chip.name.msg)
     }
 }
 

@@ -13,7 +13,7 @@ use crate::diagram::layout::picture::{Align, Anchor, Picture, Shape, Style};
 use crate::diagram::layout::{ruler, Context, Metrics};
 use crate::diagram::processed_text::ProcessedText;
 use crate::diagram::scene::{
-    Consumer, Lane, Rank, Row, Scene, Shelf, ShelfKind, Words, IN_USE, TROUBLED,
+    Consumer, QueueRow, Rank, Row, Scene, Shelf, ShelfKind, Words, IN_USE, TROUBLED,
 };
 
 const COLUMNS: usize = 2;
@@ -103,7 +103,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     }
 
     let note = broker.take_top(metrics.line());
-    lanes(context, picture, [note, broker, area.take_top(heights.locks)]);
+    queues(context, picture, [note, broker, area.take_top(heights.locks)]);
     if hosts::height(context, metrics) > 0.0 {
         picture.anchor(Anchor::Entrance, entrance);
     }
@@ -188,16 +188,16 @@ pub(crate) fn place_playground(context: &Context<'_>, picture: &mut Picture) {
     area.take_top(FRAME);
 
     let routing_h = metrics.letter() + 2.0 * gap;
-    let lane_h = metrics.strip_height();
-    let mut zone = area.take_top(hosts::height(context, metrics) + routing_h + lane_h + FRAME);
+    let queue_h = metrics.strip_height();
+    let mut zone = area.take_top(hosts::height(context, metrics) + routing_h + queue_h + FRAME);
     hosts::draw(context, picture, zone, 0.0);
     zone.take_top(hosts::height(context, metrics));
     zone = zone.inner(FRAME, 0.0);
     let routing = zone.take_top(routing_h);
     picture.anchor(Anchor::Transit, routing);
-    let band = zone.take_top(lane_h);
+    let band = zone.take_top(queue_h);
     let locks = area.take_top(LOCK_H + gap);
-    lanes(context, picture, [Rect { w: 0.0, ..band }, band, locks]);
+    queues(context, picture, [Rect { w: 0.0, ..band }, band, locks]);
     routes(context, picture, Rect { h: metrics.letter(), ..routing });
 
     let shown_consumers = shown_consumers(context, COLUMNS);
@@ -283,8 +283,8 @@ fn band_heading(
 }
 
 /// Returns the queues that get a column. One that stays empty does only if the step names it.
-fn shown_lanes(all: &[Lane]) -> Vec<usize> {
-    let mut shown = strongest(all.iter().map(|lane| lane.rank), COLUMNS);
+fn shown_queues(all: &[QueueRow]) -> Vec<usize> {
+    let mut shown = strongest(all.iter().map(|queue| queue.rank), COLUMNS);
     if shown.iter().any(|index| all[*index].rank <= IN_USE) {
         shown.retain(|index| all[*index].rank <= IN_USE);
     }
@@ -294,8 +294,8 @@ fn shown_lanes(all: &[Lane]) -> Vec<usize> {
 /// Returns the consumers that get a column: the strongest, and the owners of the drawn locks. They
 /// take more than the usual number of columns if they need them, up to `most`.
 fn shown_consumers(context: &Context<'_>, most: usize) -> Vec<usize> {
-    let Scene { lanes, consumers, .. } = context.scene;
-    let locks = shown_lanes(lanes).into_iter().flat_map(|index| lanes[index].locks());
+    let Scene { queues, consumers, .. } = context.scene;
+    let locks = shown_queues(queues).into_iter().flat_map(|index| queues[index].locks());
     let owners: Vec<_> = locks.filter_map(|lock| lock.owner).collect();
     let first = strongest(consumers.iter().map(|consumer| consumer.rank), 1);
     let ranks = consumers.iter().enumerate().map(|(index, consumer)| {
@@ -312,9 +312,9 @@ fn shown_consumers(context: &Context<'_>, most: usize) -> Vec<usize> {
     strongest(ranks, needed.clamp(COLUMNS, most))
 }
 
-fn lanes(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [Rect; 3]) {
-    let (all, metrics) = (&context.scene.lanes, picture.metrics);
-    let shown = shown_lanes(all);
+fn queues(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [Rect; 3]) {
+    let (all, metrics) = (&context.scene.queues, picture.metrics);
+    let shown = shown_queues(all);
     let rects = band.columns(shown.len(), metrics.gap());
     let hidden =
         Some(all.len() - shown.len()).filter(|n| *n > 0).map(|n| (n, context.text.more_queues(n)));
@@ -328,11 +328,11 @@ fn lanes(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [
     let columns = if is_converging { COLUMNS } else { shown.len() };
     band_heading(picture, heading, &context.scene.queue_headings, None, columns);
     band_heading(picture, heading, &[], hidden, shown.len());
-    for (lane, rect) in shown.into_iter().map(|index| &all[index]).zip(rects) {
-        context.lane(picture, lane, rect);
+    for (queue, rect) in shown.into_iter().map(|index| &all[index]).zip(rects) {
+        context.queue(picture, queue, rect);
         if locks.h >= LOCK_H {
-            let h = if lane.most_readers > 1 { LOCK_H - metrics.pad() } else { locks.h };
-            context.locks_below(picture, lane, Rect { x: rect.x, w: rect.w, h, ..locks });
+            let h = if queue.most_readers > 1 { LOCK_H - metrics.pad() } else { locks.h };
+            context.locks_below(picture, queue, Rect { x: rect.x, w: rect.w, h, ..locks });
         }
     }
 }
@@ -348,7 +348,7 @@ fn routes(context: &Context<'_>, picture: &mut Picture, band: Rect) {
     for route in all {
         let siblings = || all.iter().filter(|other| other.queue == route.queue);
         let nth = siblings().position(|other| other.series == route.series).unwrap_or(0);
-        let above = route.queue.map_or(Some(band), |queue| picture.at(&Anchor::Lane(queue)));
+        let above = route.queue.map_or(Some(band), |queue| picture.at(&Anchor::QueueRow(queue)));
         let Some(above) = above else { continue };
         let count = siblings().count().min((above.w / (side + 8.0)) as usize);
         let x = above.centre().0 + (nth as f64 - (count - 1) as f64 / 2.0) * (side + 8.0);

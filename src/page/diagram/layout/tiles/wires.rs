@@ -7,7 +7,7 @@ use crate::diagram::layout::boxes::Area as _;
 use crate::diagram::layout::picture::{Align, Anchor, Item, Picture, Shape, Style};
 use crate::diagram::layout::wire::{class, span, HEAD};
 use crate::diagram::layout::Context;
-use crate::diagram::scene::{Consumer, Lane, Link, Reader, Shelf, ShelfKind, Task};
+use crate::diagram::scene::{Consumer, Link, QueueRow, Reader, Shelf, ShelfKind, Task};
 use crate::diagram::svg::Path;
 
 /// The space between the arrow of a send and the broker on a phone.
@@ -18,9 +18,9 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     (picture.subject, picture.is_dim) = (None, false);
     let mut wires = Wires { context, picture };
     wires.sends();
-    for lane in &context.scene.lanes {
-        for reader in &lane.readers {
-            wires.deliveries(lane, reader);
+    for queue in &context.scene.queues {
+        for reader in &queue.readers {
+            wires.deliveries(queue, reader);
         }
     }
     if !(wires.is_vertical() && context.cue.playground.is_some()) {
@@ -31,16 +31,16 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
 /// Returns the ways from a token or its route to the queues of its topic that were not selected.
 pub(crate) fn branches(picture: &Picture, from: Rect, selected: MessageQueue) -> Vec<Item> {
     let mut all = Vec::new();
-    for (anchor, lane) in picture.anchors().filter(|_| picture.metrics.has_wide_tiles()) {
-        let Anchor::Lane(queue) = *anchor else { continue };
+    for (anchor, row) in picture.anchors().filter(|_| picture.metrics.has_wide_tiles()) {
+        let Anchor::QueueRow(queue) = *anchor else { continue };
         let slot = picture.find(|other| matches!(other, Anchor::Slot(own, _) if *own == queue));
         let Some(slot) = slot.filter(|_| queue.topic == selected.topic && queue != selected) else {
             continue;
         };
 
-        let x = from.right().min(lane.x);
+        let x = from.right().min(row.x);
         let y = from.middle();
-        let path = Path::at(x, y).wire(x, y, lane.x, slot.middle());
+        let path = Path::at(x, y).wire(x, y, row.x, slot.middle());
         all.push(Item::new(Shape::Path("wire is-pending", path.done()), Rect::default()));
     }
     all
@@ -105,20 +105,20 @@ impl Wires<'_> {
     }
 
     /// Returns the last drawn position of a queue up to `position`.
-    fn slot(&self, lane: &Lane, position: usize) -> Option<Rect> {
+    fn slot(&self, row: &QueueRow, position: usize) -> Option<Rect> {
         self.picture.find(
-            |a| matches!(a, Anchor::Slot(queue, at) if *queue == lane.queue && *at <= position),
+            |a| matches!(a, Anchor::Slot(queue, at) if *queue == row.queue && *at <= position),
         )
     }
 
     /// Returns the points at which wires enter and leave a queue. In a wide diagram, they are level with its
     /// tokens.
-    fn ports(&self, lane: &Lane) -> Option<[Point; 2]> {
-        let rect = self.picture.at(&Anchor::Lane(lane.queue))?;
+    fn ports(&self, queue: &QueueRow) -> Option<[Point; 2]> {
+        let rect = self.picture.at(&Anchor::QueueRow(queue.queue))?;
         if self.is_vertical() {
             return Some([self.entry(rect), self.exit(rect)]);
         }
-        let y = self.picture.queue_line(lane.queue)?;
+        let y = self.picture.queue_line(queue.queue)?;
         Some([(rect.x, y), (rect.right(), y)])
     }
 
@@ -140,8 +140,8 @@ impl Wires<'_> {
         };
         let top = self.picture.at(&Anchor::Entrance).or_else(shelf);
         let top = top.filter(|_| self.is_vertical() && self.context.cue.playground.is_none());
-        let entry = |wires: &Self, lane: &Lane| {
-            let [(x, y), _] = wires.ports(lane)?;
+        let entry = |wires: &Self, row: &QueueRow| {
+            let [(x, y), _] = wires.ports(row)?;
             Some((x, top.map_or(y, |shelf| shelf.y - ENTRANCE_GAP)))
         };
         let mut connections: Vec<([Anchor; 2], &'static str, Point, Point, End)> = Vec::new();
@@ -179,29 +179,28 @@ impl Wires<'_> {
                     end_of(id, End::Plain),
                 )
             }));
-            let is_target = |lane: &&Lane| match route.queue {
-                Some(queue) => queue == lane.queue,
+            let is_target = |row: &&QueueRow| match route.queue {
+                Some(queue) => queue == row.queue,
                 None if route.is_invalid => false,
-                None => lane.queue.topic == route.topic && lane.strip.final_len > 0,
+                None => row.queue.topic == route.topic && row.strip.final_len > 0,
             };
-            connections.extend(scene.lanes.iter().filter(is_target).filter_map(|lane| {
+            connections.extend(scene.queues.iter().filter(is_target).filter_map(|row| {
                 Some((
-                    [anchor.clone(), Anchor::Lane(lane.queue)],
-                    write_class(lane),
+                    [anchor.clone(), Anchor::QueueRow(row.queue)],
+                    write_class(row),
                     self.exit(rect),
-                    entry(self, lane)?,
+                    entry(self, row)?,
                     End::Arrow,
                 ))
             }));
         }
-        for lane in scene.lanes.iter().filter(|lane| lane.strip.final_len > 0) {
-            let Some(to) = entry(self, lane).filter(|_| !lane.is_only_delayed) else { continue };
-            let sources =
-                lane.producers.iter().filter_map(|id| Some((*id, source(self, *id, to)?)));
+        for row in scene.queues.iter().filter(|row| row.strip.final_len > 0) {
+            let Some(to) = entry(self, row).filter(|_| !row.is_only_delayed) else { continue };
+            let sources = row.producers.iter().filter_map(|id| Some((*id, source(self, *id, to)?)));
             connections.extend(sources.map(|(id, from)| {
                 (
-                    [Anchor::Producer(id), Anchor::Lane(lane.queue)],
-                    write_class(lane),
+                    [Anchor::Producer(id), Anchor::QueueRow(row.queue)],
+                    write_class(row),
                     from,
                     to,
                     end_of(id, End::Arrow),
@@ -245,9 +244,9 @@ impl Wires<'_> {
                 let ends = [Anchor::Producer(id), Anchor::Shelf(shelf.kind)];
                 self.lead_to_shelf(ends, (x, y), first.unwrap_or(rect), rect);
             }
-            let lane = scene.lanes.iter().find(|lane| Some(lane.queue) == shelf.destination);
-            if let Some(lane) = lane {
-                self.release(shelf, rect, lane);
+            let queue = scene.queues.iter().find(|queue| Some(queue.queue) == shelf.destination);
+            if let Some(queue) = queue {
+                self.release(shelf, rect, queue);
             }
         }
     }
@@ -256,14 +255,14 @@ impl Wires<'_> {
     fn through_table(&mut self, shelf: &Shelf) -> Option<()> {
         let ShelfKind::Delay(number) = shelf.kind else { return None };
         let level = self.context.scene.ruler.iter().find(|level| level.number == number)?;
-        let lane = Anchor::Lane(shelf.destination?);
+        let queue = Anchor::QueueRow(shelf.destination?);
         let cell = self.picture.at(&Anchor::Level(number))?;
         let token = self.picture.at(&Anchor::Stored(self.context.cue.messages().next()?))?;
 
         let from = (cell.centre().0, cell.bottom());
         let tip = (token.centre().0, token.y);
         let path = Path::at(from.0, from.1).fall(from.1, from.0, tip.0, tip.1 - HEAD + 1.0);
-        self.picture.connect([Anchor::Level(number), lane], "wire is-active", path, Some(tip));
+        self.picture.connect([Anchor::Level(number), queue], "wire is-active", path, Some(tip));
         self.picture.arrow(Link::Active, tip, true);
 
         let metrics = self.picture.metrics;
@@ -287,10 +286,10 @@ impl Wires<'_> {
 
     /// Draws the way of a due message from its shelf into its queue. It stays inside the broker, and
     /// apart from the wires of the producers.
-    fn release(&mut self, shelf: &Shelf, tile: Rect, lane: &Lane) -> Option<()> {
-        let ends = [Anchor::Shelf(shelf.kind), Anchor::Lane(lane.queue)];
+    fn release(&mut self, shelf: &Shelf, tile: Rect, queue: &QueueRow) -> Option<()> {
+        let ends = [Anchor::Shelf(shelf.kind), Anchor::QueueRow(queue.queue)];
         if self.is_vertical() {
-            let [to, _] = self.ports(lane)?;
+            let [to, _] = self.ports(queue)?;
             self.curve(ends, "wire is-pending", self.exit(tile), to, End::Arrow);
             return Some(());
         }
@@ -298,7 +297,7 @@ impl Wires<'_> {
         let metrics = self.picture.metrics;
         let card = self.picture.at(&ends[1])?;
         let slot =
-            self.slot(lane, lane.strip.len.saturating_sub(usize::from(shelf.wait.is_none())))?;
+            self.slot(queue, queue.strip.len.saturating_sub(usize::from(shelf.wait.is_none())))?;
         let tip = (slot.centre().0, card.y);
 
         // It passes the queues in between at their ends.
@@ -306,7 +305,7 @@ impl Wires<'_> {
         let mut path = Path::at(start, tile.bottom()).dv(HEAD);
         let descent = span((tip.0, tile.bottom()), tip).inner(-1.0, 1.0);
         let is_in_way = |(anchor, rect): &(Anchor, Rect)| {
-            matches!(anchor, Anchor::Lane(_)) && rect.overlap(&descent) > 0.0
+            matches!(anchor, Anchor::QueueRow(_)) && rect.overlap(&descent) > 0.0
         };
         if self.picture.anchors().any(is_in_way) {
             path = path.h(card.right() + metrics.pad() / 2.0).v(tip.1 - HEAD);
@@ -341,12 +340,12 @@ impl Wires<'_> {
     }
 
     /// Connects a queue with the consumers of one group, through that group's lock.
-    fn deliveries(&mut self, lane: &Lane, reader: &Reader) {
-        let Some([_, mut from]) = self.ports(lane).filter(|_| lane.is_used()) else { return };
-        let ends = self.ends(lane, reader);
-        let lock = self.picture.at(&Anchor::Lock(lane.queue, reader.group));
+    fn deliveries(&mut self, queue: &QueueRow, reader: &Reader) {
+        let Some([_, mut from]) = self.ports(queue).filter(|_| queue.is_used()) else { return };
+        let ends = self.ends(queue, reader);
+        let lock = self.picture.at(&Anchor::Lock(queue.queue, reader.group));
 
-        let is_active = ends.iter().any(|end| end.1 == Link::Active && !self.is_cut(end.2, lane));
+        let is_active = ends.iter().any(|end| end.1 == Link::Active && !self.is_cut(end.2, queue));
         let link = if is_active {
             Link::Active
         } else if reader.is_stalled {
@@ -355,18 +354,18 @@ impl Wires<'_> {
             Link::Idle
         };
 
-        let mut start = Anchor::Lane(lane.queue);
+        let mut start = Anchor::QueueRow(queue.queue);
         if let Some(lock) = lock {
             if self.is_vertical() {
                 from.0 = lock.centre().0;
             }
-            let ring = Anchor::Lock(lane.queue, reader.group);
+            let ring = Anchor::Lock(queue.queue, reader.group);
             self.curve([start, ring.clone()], class(link), from, self.entry(lock), End::Plain);
             start = ring;
             from = self.exit(lock);
 
             // Pass the texts of the lock before turning.
-            let text = Anchor::LockText(lane.queue, reader.group);
+            let text = Anchor::LockText(queue.queue, reader.group);
             if let Some(place) = self.picture.at(&text).filter(|_| !ends.is_empty()) {
                 let beyond = if self.is_vertical() {
                     (from.0, place.bottom())
@@ -383,17 +382,17 @@ impl Wires<'_> {
                 from = beyond;
             }
         }
-        self.fan_out(lane, &start, from, ends);
+        self.fan_out(queue, &start, from, ends);
     }
 
     /// Returns the tasks or cards of a group's consumers to which a queue leads.
-    fn ends(&self, lane: &Lane, reader: &Reader) -> Vec<(Rect, Link, ClientId)> {
+    fn ends(&self, queue: &QueueRow, reader: &Reader) -> Vec<(Rect, Link, ClientId)> {
         let mut ends = Vec::new();
         for consumer in self.context.scene.consumers.iter().filter(|one| one.group == reader.group)
         {
             let Some(id) = consumer.id else { continue };
             let tasks = consumer.tasks.iter().enumerate();
-            let own = tasks.filter(|(_, task)| task.sources.contains(&lane.queue));
+            let own = tasks.filter(|(_, task)| task.sources.contains(&queue.queue));
 
             // Idle threads could take any queue, so they share one wire to their card.
             let count = ends.len();
@@ -415,14 +414,14 @@ impl Wires<'_> {
         ends
     }
 
-    fn is_cut(&self, id: ClientId, lane: &Lane) -> bool {
-        self.picture.at(&Anchor::Cache(id, lane.queue.broker)).is_some()
+    fn is_cut(&self, id: ClientId, queue: &QueueRow) -> bool {
+        self.picture.at(&Anchor::Cache(id, queue.queue.broker)).is_some()
     }
 
     /// Connects a point with tasks or cards of consumers.
     fn fan_out(
         &mut self,
-        lane: &Lane,
+        queue: &QueueRow,
         start: &Anchor,
         from: Point,
         ends: Vec<(Rect, Link, ClientId)>,
@@ -436,7 +435,7 @@ impl Wires<'_> {
             };
 
             let end = match link {
-                _ if self.is_cut(id, lane) => End::Cut,
+                _ if self.is_cut(id, queue) => End::Cut,
                 Link::Refused | Link::Stopped => End::Plain,
                 _ => End::Arrow,
             };
@@ -470,11 +469,13 @@ impl Wires<'_> {
 
             // After a handover, the wire would name the wrong consumer as the row's source.
             let newest = row.strip.chips.last().map(|chip| chip.name.msg);
-            let lane = newest
-                .and_then(|msg| scene.lanes.iter().find(|lane| lane.strip.position(msg).is_some()));
-            let is_of_lane = |task: &Task| lane.is_some_and(|lane| task.sources == [lane.queue]);
-            let serves = |one: &Consumer| one.tasks.iter().any(is_of_lane);
-            let has_left = members().any(serves) || lane.is_some_and(|lane| lane.is_removed);
+            let queue = newest.and_then(|msg| {
+                scene.queues.iter().find(|queue| queue.strip.position(msg).is_some())
+            });
+            let is_of_queue =
+                |task: &Task| queue.is_some_and(|queue| task.sources == [queue.queue]);
+            let serves = |one: &Consumer| one.tasks.iter().any(is_of_queue);
+            let has_left = members().any(serves) || queue.is_some_and(|queue| queue.is_removed);
             if has_left && !serves(consumer) {
                 continue;
             }
@@ -493,7 +494,7 @@ impl Wires<'_> {
                 ((start, card.bottom()), (x, rect.y - self.picture.metrics.line()))
             } else {
                 let y = self.picture.at(&Anchor::Entries(index)).unwrap_or(rect).middle();
-                let serving = consumer.tasks.iter().position(is_of_lane);
+                let serving = consumer.tasks.iter().position(is_of_queue);
                 let slot = serving.and_then(|index| self.picture.at(&Anchor::Task(id, index)));
                 let slot =
                     slot.filter(|_| consumer.has_queue_tasks).map(|slot| slot.centred(0.0, 0.0));
@@ -506,6 +507,6 @@ impl Wires<'_> {
     }
 }
 
-fn write_class(lane: &Lane) -> &'static str {
-    class(if lane.is_removed { Link::Stopped } else { Link::Idle })
+fn write_class(queue: &QueueRow) -> &'static str {
+    class(if queue.is_removed { Link::Stopped } else { Link::Idle })
 }

@@ -9,7 +9,7 @@ use lockstep_view::stage::StageView;
 
 use super::{quiet, remark, waiting, Excerpt, Timer};
 use crate::diagram::scene::consumers::MIN_COUNTDOWN_MS;
-use crate::diagram::scene::{Chip, Consumer, Lane, Source, Status, Tone};
+use crate::diagram::scene::{Chip, Consumer, QueueRow, Source, Status, Tone};
 use crate::state::message::MessageState;
 use crate::state::system::{Call, ConsumerState, Gate, Hindrance, Liveness, Step};
 
@@ -41,24 +41,24 @@ impl Cache {
         views: &[StageView],
         consumer: &Consumer,
         process: ConsumerState<'_>,
-        lane: &Lane,
+        row: &QueueRow,
     ) -> Result<Self, Status> {
-        let queue = lane.queue;
+        let queue = row.queue;
         let calls = process.calls(queue);
         if consumer.has_ended
             && calls.is_empty()
-            && (process.has_queue(queue) || consumer.holds(lane))
+            && (process.has_queue(queue) || consumer.holds(row))
         {
-            return Err(lost_memory(source, process, lane));
+            return Err(lost_memory(source, process, row));
         }
 
         if !process.has_queue(queue) && calls.is_empty() {
-            return Err(absence(source, consumer, process.id, lane));
+            return Err(absence(source, consumer, process.id, row));
         }
 
         let is_cut = consumer.unreachable.contains(&queue.broker);
         let messages = if process.is_classic() {
-            cached(source, process, lane, &calls)
+            cached(source, process, row, &calls)
         } else {
             received(source, process, queue)
         };
@@ -93,12 +93,12 @@ impl Cache {
     }
 }
 
-fn lost_memory(source: &Source<'_>, process: ConsumerState<'_>, lane: &Lane) -> Status {
+fn lost_memory(source: &Source<'_>, process: ConsumerState<'_>, queue: &QueueRow) -> Status {
     let text = source.inside_text();
     let has_lost_offset = process.liveness == Liveness::Crashed && !process.broadcasts();
-    let committed = lane.committed.unwrap_or(0) as i64;
+    let committed = queue.committed.unwrap_or(0) as i64;
 
-    match process.local_offset(lane.queue) {
+    match process.local_offset(queue.queue) {
         Some(offset) if has_lost_offset && source.cue.parts.offsets && offset > committed => {
             quiet(text.offset_lost(offset))
         }
@@ -107,35 +107,35 @@ fn lost_memory(source: &Source<'_>, process: ConsumerState<'_>, lane: &Lane) -> 
 }
 
 /// Says why a consumer has no cache for a queue.
-fn absence(source: &Source<'_>, consumer: &Consumer, id: ClientId, lane: &Lane) -> Status {
-    if let Some(correction) = remark::correction(source, id, lane.queue) {
+fn absence(source: &Source<'_>, consumer: &Consumer, id: ClientId, queue: &QueueRow) -> Status {
+    if let Some(correction) = remark::correction(source, id, queue.queue) {
         return correction;
     }
 
     match consumer
         .tasks
         .iter()
-        .find(|task| !task.is_routine() && task.sources.contains(&lane.queue))
+        .find(|task| !task.is_routine() && task.sources.contains(&queue.queue))
     {
         Some(task) => waiting(&task.title),
-        None => quiet(source.inside_text().not_assigned(&lane.title, &consumer.name)),
+        None => quiet(source.inside_text().not_assigned(&queue.title, &consumer.name)),
     }
 }
 
 fn cached(
     source: &Source<'_>,
     process: ConsumerState<'_>,
-    lane: &Lane,
+    queue: &QueueRow,
     calls: &[Call],
 ) -> Excerpt<Chip> {
-    let cached = process.cached(lane.queue);
+    let cached = process.cached(queue.queue);
     let ids: Vec<MsgId> = cached.iter().map(|cached| cached.msg).collect();
 
     tokens(source, &ids, |index| {
         let msg = ids[index];
         let is_taken = calls.iter().any(|call| call.msg == msg)
             || source.is_leaving(msg, |from| matches!(from, Station::Queue { .. }));
-        match source.stored_state(lane, cached[index].offset, msg) {
+        match source.stored_state(queue, cached[index].offset, msg) {
             _ if is_taken => MessageState::HandedOn,
             _ if cached[index].is_processed => MessageState::Acknowledged,
             state @ (MessageState::Blocked | MessageState::WaitingForRetry(_)) => state,

@@ -349,8 +349,8 @@ impl<'a> Reader<'a> {
             } else {
                 MessageState::Scheduled
             }
-        } else if let Some(lane) = self.scene.lanes.iter().find(|lane| lane.queue == queue) {
-            match source.stored_state(lane, record.offset, record.msg) {
+        } else if let Some(row) = self.scene.queues.iter().find(|row| row.queue == queue) {
+            match source.stored_state(row, record.offset, record.msg) {
                 MessageState::Discarded => MessageState::HandedOn,
                 state => state,
             }

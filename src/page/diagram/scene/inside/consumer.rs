@@ -4,7 +4,9 @@ use lockstep_sim::base::ids::{ClientId, ProxyId};
 use lockstep_view::stage::StageView;
 
 use super::{waiting, Cache, Excerpt};
-use crate::diagram::scene::{Chip, Consumer, Lane, Scene, Source, Status, Tone, TROUBLED, UNUSED};
+use crate::diagram::scene::{
+    Chip, Consumer, QueueRow, Scene, Source, Status, Tone, TROUBLED, UNUSED,
+};
 use crate::state::system::{ConsumerState, Renewal, ThreadPool};
 
 /// Up to this many queues are all drawn, so that a handover moves no row.
@@ -30,8 +32,8 @@ pub(crate) struct ConsumerInside {
 /// A queue, on the broker and in the consumer.
 #[derive(Clone, Debug)]
 pub(crate) struct Served {
-    /// Its index among the lanes of the scene.
-    pub lane: usize,
+    /// Its index among the queues of the scene.
+    pub queue: usize,
     /// The messages from the minimum to the maximum offset.
     pub stored: Excerpt<Stored>,
     pub pull: Option<i64>,
@@ -59,31 +61,31 @@ impl ConsumerInside {
         let consumer = &scene.consumers[index];
         let process = source.system().consumer(id);
 
-        let mut lanes = own_lanes(source, scene, consumer, process);
-        let total = lanes.len();
+        let mut queues = own_queues(source, scene, consumer, process);
+        let total = queues.len();
         if source.cue.expansions == 0 {
-            lanes.sort_by_key(|lane| scene.lanes[*lane].rank);
-            lanes.truncate(if source.cue.is_lesson { FEW_QUEUES } else { MAX_QUEUES });
+            queues.sort_by_key(|queue| scene.queues[*queue].rank);
+            queues.truncate(if source.cue.is_lesson { FEW_QUEUES } else { MAX_QUEUES });
         }
         let names = &source.world.shared.names.brokers;
-        lanes.sort_by_key(|lane| (&names[scene.lanes[*lane].queue.broker.index()], *lane));
+        queues.sort_by_key(|queue| (&names[scene.queues[*queue].queue.broker.index()], *queue));
 
         let served = |index: usize| {
-            let lane = &scene.lanes[index];
+            let queue = &scene.queues[index];
             Served {
-                lane: index,
-                stored: stored(source, lane, process, consumer),
-                pull: process.pull_offset(lane.queue).filter(|_| !consumer.has_ended),
-                renewal: renewal(source, process, lane),
-                cache: Cache::of(source, views, consumer, process, lane),
+                queue: index,
+                stored: stored(source, queue, process, consumer),
+                pull: process.pull_offset(queue.queue).filter(|_| !consumer.has_ended),
+                renewal: renewal(source, process, queue),
+                cache: Cache::of(source, views, consumer, process, queue),
             }
         };
 
         Some(Self {
             id,
             index,
-            hidden: total - lanes.len(),
-            queues: lanes.into_iter().map(served).collect(),
+            hidden: total - queues.len(),
+            queues: queues.into_iter().map(served).collect(),
             broadcasts: process.broadcasts(),
             proxy: process.proxy(),
             pool: process.pool(),
@@ -91,52 +93,52 @@ impl ConsumerInside {
     }
 }
 
-/// Returns the lanes that a consumer has or waits for, and those that the step is about.
-fn own_lanes(
+/// Returns the queues that a consumer has or waits for, and those that the step is about.
+fn own_queues(
     source: &Source<'_>,
     scene: &Scene,
     consumer: &Consumer,
     process: ConsumerState<'_>,
 ) -> Vec<usize> {
-    let mut lanes: Vec<usize> = (0..scene.lanes.len()).collect();
-    lanes.retain(|lane| scene.lanes[*lane].group == Some(consumer.group));
+    let mut queues: Vec<usize> = (0..scene.queues.len()).collect();
+    queues.retain(|queue| scene.queues[*queue].group == Some(consumer.group));
 
-    let is_needed = |lane: &usize| scene.lanes[*lane].rank < UNUSED - 1;
-    if source.cue.is_lesson && lanes.iter().any(is_needed) {
-        lanes.retain(is_needed);
+    let is_needed = |queue: &usize| scene.queues[*queue].rank < UNUSED - 1;
+    if source.cue.is_lesson && queues.iter().any(is_needed) {
+        queues.retain(is_needed);
     }
 
-    let is_own = |lane: &usize| {
-        let lane = &scene.lanes[*lane];
-        process.has_queue(lane.queue)
-            || consumer.holds(lane)
-            || consumer.tasks.iter().any(|task| task.sources.contains(&lane.queue))
-            || lane.rank < TROUBLED
+    let is_own = |queue: &usize| {
+        let queue = &scene.queues[*queue];
+        process.has_queue(queue.queue)
+            || consumer.holds(queue)
+            || consumer.tasks.iter().any(|task| task.sources.contains(&queue.queue))
+            || queue.rank < TROUBLED
     };
-    if lanes.len() > FEW_QUEUES && lanes.iter().any(is_own) {
-        lanes.retain(is_own);
+    if queues.len() > FEW_QUEUES && queues.iter().any(is_own) {
+        queues.retain(is_own);
     }
-    lanes
+    queues
 }
 
 fn stored(
     source: &Source<'_>,
-    lane: &Lane,
+    row: &QueueRow,
     process: ConsumerState<'_>,
     consumer: &Consumer,
 ) -> Excerpt<Stored> {
-    let queue = lane.queue;
+    let queue = row.queue;
 
     // During a motion, the queue may show another state than its consumer.
     let brokers = [source.system(), source.after_travel()].map(|system| system.serving(queue));
-    let range = lane.strip.deleted as i64..lane.strip.len as i64;
+    let range = row.strip.deleted as i64..row.strip.len as i64;
 
-    let is_replaced = consumer.has_ended && lane.holder.is_some_and(|holder| holder != process.id);
+    let is_replaced = consumer.has_ended && row.holder.is_some_and(|holder| holder != process.id);
     let restart = process.restart_offset(queue).filter(|_| !is_replaced);
 
-    let named = source.cue.followed().filter_map(|msg| lane.strip.position(msg));
+    let named = source.cue.followed().filter_map(|msg| row.strip.position(msg));
     let mut points: Vec<i64> = named.map(|offset| offset as i64).collect();
-    points.push(lane.next as i64);
+    points.push(row.next as i64);
     if source.cue.parts.offsets || source.cue.parts.would_repeat {
         points.extend(restart);
     }
@@ -146,7 +148,7 @@ fn stored(
 
     Excerpt::around(range, &points, |offset| {
         let msg = brokers.iter().find_map(|broker| broker.message_at(queue, offset))?;
-        let state = source.stored_state(lane, offset, msg);
+        let state = source.stored_state(row, offset, msg);
         let would_repeat = restart.is_some_and(|restart| offset >= restart)
             && source.past.attempts(msg).any(|attempt| {
                 let group = source.system().consumer(attempt.client).group;
@@ -157,11 +159,11 @@ fn stored(
     })
 }
 
-fn renewal(source: &Source<'_>, process: ConsumerState<'_>, lane: &Lane) -> Status {
+fn renewal(source: &Source<'_>, process: ConsumerState<'_>, queue: &QueueRow) -> Status {
     let text = source.inside_text();
-    let is_owner = lane.lock().is_some_and(|lock| lock.owner == Some(process.id));
+    let is_owner = queue.lock().is_some_and(|lock| lock.owner == Some(process.id));
 
-    match process.renewal(lane.queue).filter(|_| is_owner) {
+    match process.renewal(queue.queue).filter(|_| is_owner) {
         None => Status::default(),
         Some(Renewal::Never) => waiting(text.not_renewed()),
         Some(Renewal::Unreachable) => waiting(text.cannot_renew()),

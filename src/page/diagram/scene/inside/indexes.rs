@@ -219,11 +219,11 @@ impl Reader<'_> {
         for (index, topic) in self.source.world.shared.names.topics.iter().enumerate() {
             for id in 0..topic.most_queues.max(1) {
                 let queue = self.queue(TopicId(index as u16), id);
-                let lane = self.scene.lanes.iter().find(|lane| lane.queue == queue);
+                let row = self.scene.queues.iter().find(|row| row.queue == queue);
                 let rank = match topic.usage {
                     TopicUse::Schedule | TopicUse::Wheel | TopicUse::Transaction => continue,
                     _ if self.wanted_offsets(queue).next().is_some() => 0,
-                    TopicUse::User => lane.map_or(UNUSED, |lane| lane.rank + 1),
+                    TopicUse::User => row.map_or(UNUSED, |row| row.rank + 1),
                     _ if self.is_used(queue) => IN_USE,
                     _ => continue,
                 };
@@ -249,8 +249,8 @@ impl Reader<'_> {
         let shared = &source.world.shared;
         let (min, max) = self.broker.range(queue);
 
-        let lane = self.scene.lanes.iter().find(|lane| lane.queue == queue);
-        let committed = lane.and_then(|lane| self.broker.committed(lane.group?, queue));
+        let row = self.scene.queues.iter().find(|row| row.queue == queue);
+        let committed = row.and_then(|row| self.broker.committed(row.group?, queue));
         let next = committed.filter(|_| source.cue.parts.offsets);
         let points: Vec<i64> = self.wanted_offsets(queue).chain([max]).chain(next).collect();
 
@@ -274,12 +274,12 @@ impl Reader<'_> {
             shelf: shared.names.dead_letters_of(queue.topic).map(|_| ShelfKind::Dead),
             names: source.queue_names(queue),
             status: next
-                .zip(lane)
-                .map(|(next, lane)| {
+                .zip(row)
+                .map(|(next, row)| {
                     if source.cue.is_lesson {
                         quiet(source.text().lag((max - next).max(0)))
                     } else {
-                        lane.lag.clone()
+                        row.lag.clone()
                     }
                 })
                 .or_else(|| (min > 0).then(|| quiet(format!("{} {min}", text.minimum()))))

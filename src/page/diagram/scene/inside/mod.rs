@@ -24,7 +24,7 @@ pub(crate) use indexes::{Index, IndexEntry, TableRow};
 pub(crate) use producer::{ProducerInside, QueueList, Send, SendThread};
 pub(crate) use text::InsideText;
 
-use super::{Chip, Lane, Scene, Source, Status, Tone, Words};
+use super::{Chip, QueueRow, Scene, Source, Status, Tone, Words};
 use crate::state::deferred::Deferred;
 use crate::state::message::MessageState;
 
@@ -133,20 +133,20 @@ impl Source<'_> {
         }
     }
 
-    /// Returns the state of a stored message for the consumer group of its lane.
-    fn stored_state(&self, lane: &Lane, offset: i64, msg: MsgId) -> MessageState {
-        if lane.brokers_view.is_some() {
-            return super::readers::stored_state(offset as usize, &lane.readers);
+    /// Returns the state of a stored message for the consumer group of its queue.
+    fn stored_state(&self, queue: &QueueRow, offset: i64, msg: MsgId) -> MessageState {
+        if queue.brokers_view.is_some() {
+            return super::readers::stored_state(offset as usize, &queue.readers);
         }
 
-        let index = (offset as usize).checked_sub(lane.strip.first);
-        if let Some(chip) = index.and_then(|index| lane.strip.chips.get(index)) {
+        let index = (offset as usize).checked_sub(queue.strip.first);
+        if let Some(chip) = index.and_then(|index| queue.strip.chips.get(index)) {
             return chip.state;
         }
 
-        let Some(group) = lane.group.filter(|_| offset < lane.next as i64) else {
+        let Some(group) = queue.group.filter(|_| offset < queue.next as i64) else {
             let is_blocked =
-                lane.strip.chips.last().is_some_and(|chip| chip.state == MessageState::Blocked);
+                queue.strip.chips.last().is_some_and(|chip| chip.state == MessageState::Blocked);
             return if is_blocked && self.blocks_queue() {
                 MessageState::Blocked
             } else {
@@ -155,9 +155,9 @@ impl Source<'_> {
         };
         if self.history.is_dead(group, msg, self.now_ms) {
             MessageState::DeadLetter
-        } else if self.history.has_failed(group, lane.queue, offset, self.world.event()) {
+        } else if self.history.has_failed(group, queue.queue, offset, self.world.event()) {
             MessageState::Failed
-        } else if self.history.was_delivered(group, (lane.queue, offset), self.now_ms) {
+        } else if self.history.was_delivered(group, (queue.queue, offset), self.now_ms) {
             MessageState::Acknowledged
         } else {
             MessageState::Skipped

@@ -146,8 +146,8 @@ fn no_token_leaves_a_broker_that_is_down_or_crosses_a_cut_wire() {
 
             for drawn in all {
                 let broker = drawn.after.at(&Anchor::Zone(ActionTarget::Broker(BrokerId(0))));
-                let broker =
-                    broker.or_else(|| drawn.after.find(|anchor| matches!(anchor, Anchor::Lane(_))));
+                let broker = broker
+                    .or_else(|| drawn.after.find(|anchor| matches!(anchor, Anchor::QueueRow(_))));
                 assert!(!drawn.passes(broker.unwrap()), "{fault} {node:?} {:?}", drawn.leg);
             }
         }
@@ -164,7 +164,7 @@ fn an_orderly_retry_stays_in_its_consumer() {
         assert_eq!(all.len(), if node == Some("c1") { 2 } else { 0 }, "{node:?}");
 
         for drawn in all {
-            let queue = drawn.after.find(|anchor| matches!(anchor, Anchor::Lane(_)));
+            let queue = drawn.after.find(|anchor| matches!(anchor, Anchor::QueueRow(_)));
             assert!(!drawn.passes(queue.unwrap()), "{node:?} {:?}", drawn.leg);
         }
     }

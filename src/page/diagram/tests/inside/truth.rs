@@ -14,7 +14,7 @@ use crate::diagram::layout::{Anchor, Area as _, Picture, Shape};
 use crate::diagram::scene::inside::{
     BrokerInside, Cache, ConsumerInside, Excerpt, Inside, ProducerInside,
 };
-use crate::diagram::scene::{Chip, Lane, Scene};
+use crate::diagram::scene::{Chip, QueueRow, Scene};
 use crate::state::system::Gate;
 
 pub(super) struct Check<'a> {
@@ -140,15 +140,15 @@ impl Check<'_> {
         let is_alive = !matches!(process.status(), Status::Ended(_));
 
         for served in &inside.queues {
-            let lane = &scene.lanes[served.lane];
-            let queue = lane.queue;
+            let row = &scene.queues[served.queue];
+            let queue = row.queue;
             let broker = self.world.serving(queue).unwrap();
             let range = &served.stored.range;
             self.equal("offsets", (range.start, range.end), broker.store.range(queue));
 
             let committed =
                 broker.offsets.get(&(process.group(), queue)).map(|offset| *offset as usize);
-            self.equal("committed offset", lane.committed, committed);
+            self.equal("committed offset", row.committed, committed);
             let marker = self.picture.at(&Anchor::Committed(queue, process.group()));
             self.equal("marker", marker.is_none(), self.world.shared.names.broadcasts(inside.id));
             for (anchor, rect) in self.picture.anchors() {
@@ -174,7 +174,7 @@ impl Check<'_> {
                 real.filter(|real| !real.dropped).map(|real| real.next_offset),
             );
             match &served.cache {
-                Ok(cache) => self.cache(process, lane, cache),
+                Ok(cache) => self.cache(process, row, cache),
                 Err(_) => self.equal("cache", false, real.is_some()),
             }
         }
@@ -199,8 +199,8 @@ impl Check<'_> {
         }
     }
 
-    fn cache(&mut self, process: &Process, lane: &Lane, cache: &Cache) {
-        let queue = lane.queue;
+    fn cache(&mut self, process: &Process, row: &QueueRow, cache: &Cache) {
+        let queue = row.queue;
         match process {
             Process::Classic(client) => {
                 let real = client.process_queue(queue);
@@ -224,7 +224,11 @@ impl Check<'_> {
                 );
             }
             Process::Grpc(client) => {
-                let all = client.lanes.iter().flat_map(|lane| &lane.messages).chain(&client.held);
+                let all = client
+                    .sequences
+                    .iter()
+                    .flat_map(|sequence| &sequence.messages)
+                    .chain(&client.held);
                 let received: Vec<MsgId> =
                     all.filter(|own| own.handle.queue == queue).map(|own| own.handle.msg).collect();
                 let handles = client.calls.iter().map(|call| call.delivery.handle);

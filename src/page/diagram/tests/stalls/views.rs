@@ -34,7 +34,7 @@ impl Views {
 
         let (_, cue) = fixture.scene((Stop::Outcome, now_ms), Locale::En);
         let scene = fixture.scene_with(&cue, (0, None), now_ms, Locale::En);
-        let queues: Vec<_> = scene.lanes.iter().map(|lane| lane.queue).collect();
+        let queues: Vec<_> = scene.queues.iter().map(|queue_row| queue_row.queue).collect();
 
         let session = &fixture.session;
         let summary = Summary::of(session, &FactIndex::of(session.facts()), now_ms);
@@ -62,7 +62,7 @@ impl Views {
 
     /// Returns the playground's words for the same run if they leave out a stall of the diagram.
     pub(super) fn sentence_without_stall(&self, source: &str) -> Option<String> {
-        if !self.scene.lanes.iter().any(|lane| lane.is_stalled) {
+        if !self.scene.queues.iter().any(|queue| queue.is_stalled) {
             return None;
         }
 
@@ -83,16 +83,16 @@ impl Views {
             }
         };
 
-        for (index, lane) in scene.lanes.iter().enumerate() {
+        for (index, queue) in scene.queues.iter().enumerate() {
             let line = &charts.lag[index];
-            let mut parts = lane.lag.words[0].text.split(" · ");
+            let mut parts = queue.lag.words[0].text.split(" · ");
             match parts.find_map(|part| part.strip_prefix("lag ")) {
                 Some(lag) => compare("the diagram's lag", lag.parse().unwrap(), line.now),
-                None => assert!(lane.reset.is_some()),
+                None => assert!(queue.reset.is_some()),
             }
 
             let is_stalled = line.stood.last().is_some_and(|stall| stall.1 == charts.now_ms);
-            compare("the diagram's stall", lane.is_stalled.into(), is_stalled.into());
+            compare("the diagram's stall", queue.is_stalled.into(), is_stalled.into());
 
             let spent = charts.time[index].spent;
             let stalled_ms = total_ms(&line.stood, charts.now_ms);

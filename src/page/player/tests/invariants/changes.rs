@@ -7,7 +7,7 @@ use lockstep_view::itinerary::{Leg, Station};
 use super::Shot;
 use crate::diagram::layout::{Anchor, Area as _};
 use crate::diagram::motion::{Cause, Drawing};
-use crate::diagram::scene::{Lane, Row};
+use crate::diagram::scene::{QueueRow, Row};
 use crate::state::message::{is_failure, MessageState};
 use crate::state::motion::{Decision, Kind, Request};
 use crate::state::system::SystemState;
@@ -23,8 +23,8 @@ pub(super) fn untimely_changes(shot: &Shot<'_>) -> Vec<String> {
     found
 }
 
-fn lane(drawing: &Drawing, queue: Option<MessageQueue>) -> Option<&Lane> {
-    drawing.scene.lanes.iter().find(|lane| Some(lane.queue) == queue)
+fn queue_row(drawing: &Drawing, queue: Option<MessageQueue>) -> Option<&QueueRow> {
+    drawing.scene.queues.iter().find(|row| Some(row.queue) == queue)
 }
 
 /// A queue has no message whose token is still on its way there.
@@ -42,8 +42,8 @@ fn stored_early(shot: &Shot<'_>, leg: &Leg) -> Option<String> {
 }
 
 /// Returns the owner of a group's lock, if that lock is drawn.
-fn lock_owner(lane: &Lane, group: Option<GroupId>) -> Option<Option<ClientId>> {
-    Some(lane.reader(group?)?.lock.as_ref()?.owner)
+fn lock_owner(queue: &QueueRow, group: Option<GroupId>) -> Option<Option<ClientId>> {
+    Some(queue.reader(group?)?.lock.as_ref()?.owner)
 }
 
 /// Returns the words and the messages in a consumer's card.
@@ -61,12 +61,12 @@ fn around_request(shot: &Shot<'_>, decision: Decision, request: Request) -> Opti
         return Some(format!("the consumer changes before the answer to {request:?}"));
     }
 
-    let lane = lane(shot.drawing, queue)?;
+    let row = queue_row(shot.drawing, queue)?;
     let has_result = match request {
-        Request::Lock => lock_owner(lane, group)? == client,
-        Request::Unlock => lock_owner(lane, group)? != client,
-        Request::Ack if lane.group == group && lane.readers.len() == 1 => {
-            let stored = lane.strip.chips.iter().rfind(|chip| Some(chip.name.msg) == msg)?;
+        Request::Lock => lock_owner(row, group)? == client,
+        Request::Unlock => lock_owner(row, group)? != client,
+        Request::Ack if row.group == group && row.readers.len() == 1 => {
+            let stored = row.strip.chips.iter().rfind(|chip| Some(chip.name.msg) == msg)?;
             stored.state == MessageState::Acknowledged
         }
         _ => return None,
@@ -75,7 +75,7 @@ fn around_request(shot: &Shot<'_>, decision: Decision, request: Request) -> Opti
     // A consumer may take its own expired lock again.
     let is_early = has_result && !has_arrived && request != Request::Lock;
     (is_early || has_arrived && !has_result).then(|| {
-        format!("{} shows {request:?} {}", lane.title, if is_early { "early" } else { "late" })
+        format!("{} shows {request:?} {}", row.title, if is_early { "early" } else { "late" })
     })
 }
 
@@ -86,30 +86,35 @@ fn across_partitions(shot: &Shot<'_>) -> Vec<String> {
     let mut found = Vec::new();
 
     for consumer in system.consumers().filter(|one| one.is_running() && one.is_classic()) {
-        for lane in &shot.drawing.scene.lanes {
-            let broker = lane.queue.broker;
+        for queue in &shot.drawing.scene.queues {
+            let broker = queue.queue.broker;
             let is_cut = world.shared.net.is_cut(Party::Client(consumer.id), Party::Broker(broker));
             if !is_cut
-                || consumer.pull_offset(lane.queue).is_none()
-                || lane.group != Some(consumer.group)
+                || consumer.pull_offset(queue.queue).is_none()
+                || queue.group != Some(consumer.group)
             {
                 continue;
             }
 
-            let has_other_owner = system.owners(consumer.group, lane.queue).count() > 1;
+            let has_other_owner = system.owners(consumer.group, queue.queue).count() > 1;
             let committed =
-                system.broker(broker).committed(consumer.group, lane.queue).unwrap_or(0);
-            let mut uncommitted =
-                lane.strip.chips.iter().skip((committed as usize).saturating_sub(lane.strip.first));
+                system.broker(broker).committed(consumer.group, queue.queue).unwrap_or(0);
+            let mut uncommitted = queue
+                .strip
+                .chips
+                .iter()
+                .skip((committed as usize).saturating_sub(queue.strip.first));
             let is_only_stored = |state| match state {
                 MessageState::Stored(commits) => commits.iter().all(|is_committed| !is_committed),
                 _ => state == MessageState::Ready,
             };
             if !has_other_owner && !uncommitted.all(|chip| is_only_stored(chip.state)) {
-                found.push(format!("{} shows a state from beyond a partition", lane.title));
+                found.push(format!("{} shows a state from beyond a partition", queue.title));
             }
 
-            let Some(card) = shot.drawing.picture.at(&Anchor::Lane(lane.queue)) else { continue };
+            let Some(card) = shot.drawing.picture.at(&Anchor::QueueRow(queue.queue)) else {
+                continue;
+            };
             let is_own = |cause| match cause {
                 Cause::Leg(leg) => {
                     matches!(leg.to, Station::Consumer { client, .. } if client == consumer.id)

@@ -7,7 +7,7 @@ use super::Shot;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Area as _};
 use crate::diagram::motion::{Cause, Drawing};
-use crate::diagram::scene::Lane;
+use crate::diagram::scene::QueueRow;
 use crate::state::motion::{Action, Decision, Kind, Line, Request, ANSWER_STARTS};
 
 /// Returns the locks and the markers of offsets, each with its consumer group.
@@ -21,10 +21,10 @@ fn locks_and_offsets(drawing: &Drawing) -> Vec<(GroupId, Rect)> {
 
 /// Returns the consumer group of a queue that shows only one, once that has started.
 fn viewer(drawing: &Drawing, queue: MessageQueue) -> Option<GroupId> {
-    let lane = drawing.scene.lanes.iter().find(|lane| lane.queue == queue)?;
+    let row = drawing.scene.queues.iter().find(|row| row.queue == queue)?;
     let has_started =
         |group| drawing.scene.consumers.iter().any(|one| one.group == group && one.id.is_some());
-    lane.group.filter(|group| lane.readers.len() == 1 && has_started(*group))
+    row.group.filter(|group| row.readers.len() == 1 && has_started(*group))
 }
 
 pub(super) fn foreign_locks(shot: &Shot<'_>) -> Vec<String> {
@@ -63,10 +63,10 @@ pub(super) fn changed_groups(shot: &Shot<'_>) -> Vec<String> {
     };
 
     let mut found = Vec::new();
-    for lane in &shot.drawing.scene.lanes {
-        let groups = viewer(shot.last, lane.queue).zip(viewer(shot.drawing, lane.queue));
+    for queue in &shot.drawing.scene.queues {
+        let groups = viewer(shot.last, queue.queue).zip(viewer(shot.drawing, queue.queue));
         if groups.is_some_and(|(earlier, now)| earlier != now && !is_announced(now)) {
-            found.push(format!("{} changes its group", lane.title));
+            found.push(format!("{} changes its group", queue.title));
         }
     }
     found
@@ -104,7 +104,7 @@ fn deciding_nodes(shot: &Shot<'_>, decision: Decision) -> Vec<Rect> {
             Anchor::Zone(ActionTarget::Broker(_))
                 | Anchor::Host(ActionTarget::Broker(_))
                 | Anchor::Shelf(_)
-                | Anchor::Lane(_)
+                | Anchor::QueueRow(_)
                 | Anchor::LockText(..)
         )
     };
@@ -142,11 +142,13 @@ fn agrees_with_offset(shot: &Shot<'_>, decision: Decision) -> bool {
         return true;
     };
 
-    let mut lanes = shot.drawing.scene.lanes.iter();
-    let own = lanes.find(|lane| Some(lane.queue) == decision.queue && lane.group == decision.group);
-    let has_number =
-        |lane: &&Lane| lane.status.words.first().is_some_and(|words| words.text.contains("offset"));
-    own.filter(has_number).is_none_or(|lane| {
-        [Some(lane.next), lane.committed, lane.reset].contains(&Some(offset as usize))
+    let mut queues = shot.drawing.scene.queues.iter();
+    let own =
+        queues.find(|queue| Some(queue.queue) == decision.queue && queue.group == decision.group);
+    let has_number = |queue: &&QueueRow| {
+        queue.status.words.first().is_some_and(|words| words.text.contains("offset"))
+    };
+    own.filter(has_number).is_none_or(|queue| {
+        [Some(queue.next), queue.committed, queue.reset].contains(&Some(offset as usize))
     })
 }

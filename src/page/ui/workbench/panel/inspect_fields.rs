@@ -156,8 +156,8 @@ fn queue_fields(frame: &Frame, core: &RunData, queue: MessageQueue) -> Vec<Line>
     lines.push(Line::new("consumerOffset", shown));
     // Computed like the admin tool does: from the broker's committed offset, or 0 if there is none.
     lines.push(Line::new("diffTotal", number(max - recorded.unwrap_or(0))));
-    if let Some(lane) = frame.stage.lanes.iter().find(|lane| lane.queue == queue) {
-        lines.push(Line::new("nextOffset", number(lane.next)));
+    if let Some(row) = frame.stage.queues.iter().find(|row| row.queue == queue) {
+        lines.push(Line::new("nextOffset", number(row.next)));
     }
     lines.extend(inspect_pop::queue(world, broker, group, queue));
     for id in names.slaves_of(queue.broker) {
@@ -297,8 +297,9 @@ fn group_fields(frame: &Frame, core: &RunData, id: MessageGroupId) -> Vec<Line> 
         lines.push(Line::new("hashCode", number(i64::from(series.hash))));
     }
     let port = frame.stage.ports.iter().find(|port| port.group == Some(id));
-    if let Some(lane) = port.and_then(|p| p.lane).and_then(|lane| frame.stage.lanes.get(lane)) {
-        lines.push(Line::new("queueId", lane.queue.id.to_string()));
+    if let Some(queue) = port.and_then(|p| p.queue).and_then(|queue| frame.stage.queues.get(queue))
+    {
+        lines.push(Line::new("queueId", queue.queue.id.to_string()));
     }
     lines
 }

@@ -137,7 +137,9 @@ pub(crate) fn client(world: &World, client: &GrpcClient) -> Vec<Line> {
         };
         lines.push(Line::new("receiving", state));
     }
-    for delivery in client.lanes.iter().flat_map(|lane| &lane.messages).chain(&client.held) {
+    for delivery in
+        client.sequences.iter().flat_map(|sequence| &sequence.messages).chain(&client.held)
+    {
         let Handle { queue, msg, .. } = delivery.handle;
         let label = world.shared.label(msg);
         let place = format!("{label} {}", queue_name(&world.shared, queue));
@@ -161,7 +163,8 @@ fn backoff(backoff: &Backoff) -> String {
 pub(crate) fn message(world: &World, msg: MsgId) -> Vec<Line> {
     let mut lines = Vec::new();
     for client in world.clients.iter().filter_map(|process| process.grpc()) {
-        let all = client.lanes.iter().flat_map(|lane| &lane.messages).chain(&client.held);
+        let all =
+            client.sequences.iter().flat_map(|sequence| &sequence.messages).chain(&client.held);
         for delivery in all.filter(|delivery| delivery.handle.msg == msg) {
             lines.extend(handle(world, client, delivery));
         }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::{MessageQueue, Ms};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::history::STEPS;
-use lockstep_view::stage::{LaneView, STRIP_MS};
+use lockstep_view::stage::{QueueView, STRIP_MS};
 use yew::prelude::*;
 
 use super::Props;
@@ -19,7 +19,7 @@ use crate::state::msg::Msg;
 use crate::ui::actions;
 use crate::ui::diagram::subject_at;
 use crate::ui::draw::Draw;
-use crate::ui::workbench::MAX_LANES;
+use crate::ui::workbench::MAX_QUEUES;
 
 /// The CSS class of each of [`STEPS`], followed by that of a stall.
 const SHADES: [&str; 7] =
@@ -44,14 +44,14 @@ pub(super) fn LagMap(Props { frame, on }: &Props) -> Html {
     let oncontextmenu =
         use_callback(on.clone(), |event: MouseEvent, on| actions::asked(&event, on));
 
-    let lanes = &frame.stage.lanes;
-    if lanes.len() <= MAX_LANES {
+    let queues = &frame.stage.queues;
+    if queues.len() <= MAX_QUEUES {
         return html! { <div hidden=true /> };
     }
 
     let text = StageText(frame.locale);
     let title = DiagramText(frame.locale).recent_lag();
-    let stored: i64 = lanes.iter().map(|lane| lane.max - lane.min).sum();
+    let stored: i64 = queues.iter().map(|queue| queue.max - queue.min).sum();
     let figures = format!("{} / {}", text.lag_word(), text.stored_word());
 
     let names = STEPS.iter().map(|step| number(*step)).chain([text.stands_still().to_owned()]);
@@ -61,10 +61,10 @@ pub(super) fn LagMap(Props { frame, on }: &Props) -> Html {
 
     let run = frame.core.read();
     let brokers = &run.session.world().shared.names.brokers;
-    let sections = lanes.chunk_by(|a, b| a.queue.broker == b.queue.broker).map(|own| html! {
+    let sections = queues.chunk_by(|a, b| a.queue.broker == b.queue.broker).map(|own| html! {
         <div class="lag-cells">
-            <b hidden={own.len() == lanes.len()}>{ brokers.get(own[0].queue.broker.index()).cloned() }</b>
-            { for own.iter().map(|lane| html! { <Cell ..CellProps::of(frame, lane) /> }) }
+            <b hidden={own.len() == queues.len()}>{ brokers.get(own[0].queue.broker.index()).cloned() }</b>
+            { for own.iter().map(|queue| html! { <Cell ..CellProps::of(frame, queue) /> }) }
         </div>
     });
 
@@ -104,27 +104,27 @@ struct CellProps {
 }
 
 impl CellProps {
-    fn of(frame: &Frame, lane: &LaneView) -> Self {
+    fn of(frame: &Frame, queue: &QueueView) -> Self {
         let now_ms = frame.now_ms;
-        let levels = lane
+        let levels = queue
             .history
             .iter()
             .map(|run| Span::new(run.step, now_ms - run.from_ms, now_ms - run.until_ms));
-        let (lag, stall) = frame.core.read().progress(&frame.stage, lane, now_ms);
+        let (lag, stall) = frame.core.read().progress(&frame.stage, queue, now_ms);
         let underline =
             stall.map(|stall| Span::new(STALL, (now_ms - stall.from_ms).max(MIN_STALL_MS), 0));
 
         Self {
-            queue: lane.queue,
-            name: StageText(frame.locale).lane(lane).into(),
+            queue: queue.queue,
+            name: StageText(frame.locale).queue(queue).into(),
             spans: levels.chain(underline).collect(),
             lag,
-            stored: lane.max - lane.min,
+            stored: queue.max - queue.min,
             class: classes!(
                 "lag-cell",
                 stall.is_some().then_some("is-stalled"),
-                frame.parting.contains(&lane.queue).then_some("is-different"),
-                (frame.selection == Some(Subject::Queue(lane.queue))).then_some("is-selected"),
+                frame.parting.contains(&queue.queue).then_some("is-different"),
+                (frame.selection == Some(Subject::Queue(queue.queue))).then_some("is-selected"),
             ),
         }
     }

@@ -1,4 +1,4 @@
-//! The stage legend: the message states that occur in the run, and the lane markers.
+//! The stage legend: the message states that occur in the run, and the queue markers.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_view::legend_states::States;
@@ -29,7 +29,7 @@ impl Props {
     /// Determines the legend entries that a frame needs.
     pub(crate) fn of(frame: &Frame) -> Self {
         let view = &*frame.stage;
-        let mut slots = view.lanes.iter().flat_map(|lane| &lane.slots);
+        let mut slots = view.queues.iter().flat_map(|queue| &queue.slots);
         Self {
             text: StageText(frame.locale),
             run: (frame.core.clone(), frame.generation, frame.until_ms),

@@ -1,5 +1,5 @@
 //! The overview in Message order: one card per topic and consumer group, so that their handling
-//! orders can be compared. A card switches the lanes to its topic and group.
+//! orders can be compared. A card switches the queues to its topic and group.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -53,7 +53,7 @@ pub(super) fn Overview(super::Props { frame, on }: &super::Props) -> Html {
     }
 }
 
-/// Returns the consumption mode and name of a card's group, and whether the lanes show the card.
+/// Returns the consumption mode and name of a card's group, and whether the queues show the card.
 fn group_of(view: &StageView, card: &Card, text: StageText) -> (&'static str, Rc<str>, bool) {
     let mut groups = view.group.iter().chain(view.other_groups.iter().map(|other| &other.group));
     let Some(group) = groups.find(|group| group.index == card.group.index()) else {
@@ -70,7 +70,7 @@ struct Props {
     name: Rc<str>,
     /// Its consumption mode.
     kind: &'static str,
-    /// Whether the lanes show this topic and group.
+    /// Whether the queues show this topic and group.
     shown: bool,
     /// Width available for the messages and the verdict, in px.
     room: f64,

@@ -68,12 +68,12 @@ fn subjects(frame: &Frame, last: Option<Subject>) -> (Vec<Subject>, Option<Subje
         Subject::Message(_) => Some(subject),
         _ => None,
     });
-    let lanes = &frame.stage.lanes;
-    let mut all: Vec<Subject> = lanes.iter().map(|lane| Subject::Queue(lane.queue)).collect();
-    let stalled = lanes.iter().position(|lane| lane.stands.is_some());
+    let queues = &frame.stage.queues;
+    let mut all: Vec<Subject> = queues.iter().map(|row| Subject::Queue(row.queue)).collect();
+    let stalled = queues.iter().position(|row| row.stands.is_some());
     let is_owned = |lock: &LockView| matches!(lock, LockView::Held { owner, .. } if frame.selection == Some(Subject::Client(*owner)));
-    let owned = lanes.iter().position(|lane| is_owned(&lane.lock));
-    let busy = || lanes.iter().position(|lane| lane.max > 0);
+    let owned = queues.iter().position(|row| is_owned(&row.lock));
+    let busy = || queues.iter().position(|row| row.max > 0);
     let usual = last
         .filter(|last| all.contains(last))
         .or(all.get(owned.or(stalled).or_else(busy).unwrap_or(0)).copied());

@@ -245,7 +245,7 @@ fn head(frame: &Frame, speaker: &Speaker<'_>, explanation: &Explanation) -> Html
 fn token(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId, reason: Reason) -> Html {
     let shared = &speaker.world.shared;
     let token = frame.stage.tokens.iter().find(|token| token.name.msg == msg);
-    let mut slots = frame.stage.lanes.iter().flat_map(|lane| &lane.slots);
+    let mut slots = frame.stage.queues.iter().flat_map(|queue| &queue.slots);
     let slot = slots.find(|slot| slot.name.msg == msg);
 
     let state = match (token, slot) {

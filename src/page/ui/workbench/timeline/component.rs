@@ -93,7 +93,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         let (body, stage) = (body.clone(), frame.stage.clone());
         let alone = frame.pair.is_none() && arrangement == Arrangement::Queues;
         use_concern(frame, move |queue| {
-            let row = stage.lanes.iter().position(|lane| lane.queue == queue).filter(|_| alone);
+            let row = stage.queues.iter().position(|view| view.queue == queue).filter(|_| alone);
             if let Some((row, body)) = row.zip(body.cast::<Element>()) {
                 let top = row as f64 * PITCH;
                 bring(&body, (top, top + PITCH), 0.0);

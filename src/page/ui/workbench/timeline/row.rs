@@ -120,7 +120,7 @@ pub(crate) fn Row(props: &Props) -> Html {
             <div key="bars" class="tl-bars">
                 { for row.bars.iter().enumerate().map(|(i, b)| {
                     let free = if b.shade == Shade::Running { free_px(view, row, i) } else { 0.0 };
-                    bar(view, b, &named.bars[i], row.lanes, free, *marked)
+                    bar(view, b, &named.bars[i], row.levels, free, *marked)
                 }) }
             </div>
         </div>
@@ -200,18 +200,18 @@ fn pause(view: &Sheet, pause: &PauseView) -> Html {
 }
 
 /// Returns the top and height of a bar.
-fn place(lane: u8, lanes: u8) -> (f64, f64) {
-    if lanes <= 1 {
+fn place(level: u8, levels: u8) -> (f64, f64) {
+    if levels <= 1 {
         return ((HEIGHT - BAR) / 2.0, BAR);
     }
-    let each = (HEIGHT - 2.0) / f64::from(lanes);
-    (1.0 + f64::from(lane.min(lanes - 1)) * each, each - 1.0)
+    let each = (HEIGHT - 2.0) / f64::from(levels);
+    (1.0 + f64::from(level.min(levels - 1)) * each, each - 1.0)
 }
 
 /// Returns the free width left of a bar, for the label of a call that has just started.
 fn free_px(view: &Sheet, row: &RowView, index: usize) -> f64 {
     let bar = &row.bars[index];
-    let before = row.bars[..index].iter().filter(|b| b.lane == bar.lane).map(|b| b.to_ms).max();
+    let before = row.bars[..index].iter().filter(|b| b.level == bar.level).map(|b| b.to_ms).max();
     let pause = row.pauses.iter().map(|p| p.to_ms).filter(|ms| *ms <= bar.from_ms).max();
     let bit = row.bits.iter().map(|b| b.to_ms).filter(|ms| *ms <= bar.from_ms).max();
     let busy = before.max(pause).max(bit).map_or(-1e9, |ms| view.x(ms.min(bar.from_ms)));
@@ -222,12 +222,12 @@ fn bar(
     view: &Sheet,
     bar: &BarView,
     (label, hue): &(AttrValue, Hue),
-    lanes: u8,
+    levels: u8,
     free: f64,
     (selected, hovered): (Option<MsgId>, Option<MsgId>),
 ) -> Html {
     let (x, width) = view.span(bar.from_ms, bar.to_ms);
-    let (top, height) = place(bar.lane, lanes);
+    let (top, height) = place(bar.level, levels);
     let text_px = label_px(label);
     let shade = match bar.shade {
         Shade::Handled => "is-handled",
@@ -246,7 +246,7 @@ fn bar(
     );
     let shown = height >= 11.0 && (width >= text_px + 4.0 || bar.shade == Shade::Running);
     html! {
-        <div key={format!("{}-{}-{}", bar.from_ms, bar.msg.0, bar.lane)} {class} data-msg={bar.msg.0.to_string()}
+        <div key={format!("{}-{}-{}", bar.from_ms, bar.msg.0, bar.level)} {class} data-msg={bar.msg.0.to_string()}
             data-grows={(bar.shade == Shade::Running).then(|| format!("{} {}", Px(x), Px(text_px + 12.0)))}
             style={format!("{};top:{}px;height:{}px", across(x, width), Px(top), Px(height))}>
             <span class="tl-label" hidden={!shown}>{ label.clone() }</span>
@@ -258,7 +258,7 @@ fn bar(
 fn bits(view: &Sheet, named: &Named) -> Html {
     let mut paths: Vec<((Hue, Shade), String)> = Vec::new();
     for (bit, hue) in joined(view, named) {
-        let d = piece(view, &bit, named.row.lanes);
+        let d = piece(view, &bit, named.row.levels);
         match paths.iter_mut().find(|(key, _)| *key == (hue, bit.shade)) {
             Some((_, all)) => all.push_str(&d),
             None => paths.push(((hue, bit.shade), d)),
@@ -284,7 +284,7 @@ fn joined(view: &Sheet, named: &Named) -> Vec<(Bit, Hue)> {
             let alike = *its_hue == hue && [last.shade, bit.shade] == [Shade::Handled; 2];
             alike && view.x(bit.from_ms) - view.x(last.to_ms) < TOUCH_PX
         };
-        match pieces.iter_mut().rfind(|(last, _)| last.lane == bit.lane).filter(goes_on) {
+        match pieces.iter_mut().rfind(|(last, _)| last.level == bit.level).filter(goes_on) {
             Some((last, _)) => last.to_ms = last.to_ms.max(bit.to_ms),
             None => pieces.push((*bit, hue)),
         }
@@ -292,9 +292,9 @@ fn joined(view: &Sheet, named: &Named) -> Vec<(Bit, Hue)> {
     pieces
 }
 
-fn piece(view: &Sheet, bit: &Bit, lanes: u8) -> String {
+fn piece(view: &Sheet, bit: &Bit, levels: u8) -> String {
     let (x, width) = view.span(bit.from_ms, bit.to_ms);
-    let (top, height) = place(bit.lane, lanes);
+    let (top, height) = place(bit.level, levels);
     let (x, top, height) = (Px(x), Px(top), Px(height));
     format!("M{x} {top}h{}v{height}H{x}z", Px(width.max(1.0)))
 }

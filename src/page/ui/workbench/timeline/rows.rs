@@ -249,7 +249,7 @@ fn keys(
     let names = &shared.names;
     match arrangement {
         Arrangement::Queues => {
-            frame.stage.lanes.iter().map(|lane| RowKey::Queue(lane.queue)).collect()
+            frame.stage.queues.iter().map(|view| RowKey::Queue(view.queue)).collect()
         }
         Arrangement::MessageGroups => {
             let groups = (0..names.series.len()).map(|index| MessageGroupId(index as u16));
@@ -276,10 +276,10 @@ fn label(frame: &Frame, shared: &Shared, key: RowKey) -> Label {
     let texts = TimelineText(frame.locale);
     let (subject, name, full, lag) = match key {
         RowKey::Queue(queue) => {
-            let lane = frame.stage.lanes.iter().find(|lane| lane.queue == queue);
-            let name = lane.map(|lane| AttrValue::from(&*lane.name)).unwrap_or_default();
+            let view = frame.stage.queues.iter().find(|view| view.queue == queue);
+            let name = view.map(|view| AttrValue::from(&*view.name)).unwrap_or_default();
             let lag =
-                lane.map(|lane| frame.core.read().progress(&frame.stage, lane, frame.now_ms).0);
+                view.map(|view| frame.core.read().progress(&frame.stage, view, frame.now_ms).0);
             (Subject::Queue(queue), name, queue_name(shared, queue), lag)
         }
         RowKey::MessageGroup(group) => {

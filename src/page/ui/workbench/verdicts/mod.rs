@@ -44,10 +44,10 @@ pub(crate) fn Verdicts(props: &Props) -> Html {
     let Chip { class, mark, words, title } = Chip::worst(frame, &status);
 
     // The player is too small for the diagram's own note of a stall.
-    let lanes = frame.stage.lanes.iter().filter(|_| is_embedded());
-    let stall = |lane| frame.core.read().progress(&frame.stage, lane, frame.now_ms).1;
+    let queues = frame.stage.queues.iter().filter(|_| is_embedded());
+    let stall = |queue| frame.core.read().progress(&frame.stage, queue, frame.now_ms).1;
     let stalled: Vec<_> =
-        lanes.filter_map(|lane| Some((&*lane.name, Some(stall(lane)?.from_ms)))).collect();
+        queues.filter_map(|queue| Some((&*queue.name, Some(stall(queue)?.from_ms)))).collect();
 
     html! {
         <div class="verdicts" role="group" aria-label={text.guarantees()}>

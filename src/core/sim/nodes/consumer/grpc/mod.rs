@@ -1,15 +1,15 @@
 //! gRPC consumers: `PushConsumer` and `SimpleConsumer`. They communicate only with a proxy. Source:
 //! clients java `PushConsumerImpl`, `ProcessQueueImpl`, `SimpleConsumerImpl`, `ClientImpl`.
 
-mod lane;
 mod push;
+mod sequence;
 mod simple;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-pub use lane::{GrpcCall, Lane, LaneState};
 pub use push::ReceiveLoop;
+pub use sequence::{GrpcCall, Sequence, SequenceState};
 
 use crate::base::derived::Derived;
 use crate::base::ids::{
@@ -31,7 +31,7 @@ enum Pending {
     Settings,
     Assignment,
     Receive { number: u32 },
-    Lane { number: u32 },
+    Sequence { number: u32 },
     Held { handle: Handle, act: Act },
 }
 
@@ -86,7 +86,7 @@ pub struct GrpcClient {
     /// Receive loops in order of their numbers.
     pub loops: Vec<ReceiveLoop>,
     /// Messages that are handled one after the other, in order of receipt.
-    pub lanes: Vec<Lane>,
+    pub sequences: Vec<Sequence>,
     /// Listener calls that run or are about to begin.
     pub calls: Vec<GrpcCall>,
     /// Messages that a scripted simple consumer holds, in order of receipt.
@@ -95,7 +95,7 @@ pub struct GrpcClient {
     pub without_handle: BTreeSet<MsgId>,
     /// Number of busy threads.
     pub busy: u16,
-    /// Lanes that wait for a thread.
+    /// Sequences that wait for a thread.
     pub pool_waiting: VecDeque<u32>,
     /// Phase of a graceful shutdown.
     pub closing: Option<Closing>,
@@ -135,7 +135,7 @@ impl GrpcClient {
             settings: None,
             accelerator: shared.group(group).pop.accelerator,
             loops: Vec::new(),
-            lanes: Vec::new(),
+            sequences: Vec::new(),
             calls: Vec::new(),
             held: Vec::new(),
             without_handle: BTreeSet::new(),
@@ -166,13 +166,14 @@ impl GrpcClient {
 
     /// Estimates the memory of a clone, in bytes.
     pub(crate) fn clone_bytes(&self) -> usize {
-        let in_lanes: usize = self.lanes.iter().map(|lane| lane.messages.len()).sum();
+        let in_sequences: usize =
+            self.sequences.iter().map(|sequence| sequence.messages.len()).sum();
         size_of::<Self>()
             + size_of_val(&*self.loops)
             + size_of_val(&*self.open)
-            + size_of_val(&*self.lanes)
+            + size_of_val(&*self.sequences)
             + size_of_val(&*self.frozen)
-            + (in_lanes + self.held.len()) * size_of::<Delivery>()
+            + (in_sequences + self.held.len()) * size_of::<Delivery>()
     }
 
     fn is_push(&self) -> bool {
@@ -307,8 +308,8 @@ impl GrpcClient {
                     self.on_simple_received(shared, number, result, pause_ms);
                 }
             },
-            (Pending::Lane { number }, PopPacket::Acted { result, .. }) => {
-                self.on_lane_acted(shared, number, result);
+            (Pending::Sequence { number }, PopPacket::Acted { result, .. }) => {
+                self.on_sequence_acted(shared, number, result);
             }
             (Pending::Held { handle, act }, PopPacket::Acted { result, .. }) => {
                 self.on_held_acted(shared, &handle, act, result, true);
@@ -337,7 +338,7 @@ impl GrpcClient {
                 GrpcKind::Push => self.on_receive_failed(shared, number, code, late),
                 GrpcKind::Simple(_) => self.on_simple_received(shared, number, Err(code), 0),
             },
-            Pending::Lane { number } => self.on_lane_acted(shared, number, Err(code)),
+            Pending::Sequence { number } => self.on_sequence_acted(shared, number, Err(code)),
             Pending::Held { handle, act } => {
                 self.on_held_acted(shared, &handle, act, Err(code), false);
             }
@@ -371,7 +372,7 @@ impl GrpcClient {
                 GrpcKind::Push => self.receive(shared, number),
                 GrpcKind::Simple(_) => self.simple_turn(shared, number),
             },
-            GrpcTimer::Lane(number) => self.on_lane_timer(shared, number),
+            GrpcTimer::Sequence(number) => self.on_sequence_timer(shared, number),
             GrpcTimer::Close => self.on_close_check(shared),
             GrpcTimer::ListenerStart(number) => self.on_listener_start(shared, number),
         }
@@ -431,7 +432,7 @@ impl GrpcClient {
         self.closing = None;
         self.loops.clear();
         *self.live_loops = 0;
-        self.lanes.clear();
+        self.sequences.clear();
         self.calls.clear();
         self.held.clear();
         self.without_handle.clear();

@@ -151,7 +151,7 @@ impl GrpcClient {
     /// the `documents` model.
     pub(super) fn after_simple_call(&mut self, shared: &mut Shared, call: &GrpcCall) {
         if matches!(call.outcome, Outcome::Success | Outcome::Commit) {
-            return self.act(shared, call.lane, Act::Ack);
+            return self.act(shared, call.sequence, Act::Ack);
         }
         let Handle { queue, msg, ordered, .. } = call.delivery.handle;
         let (client, attempt) = (self.id, call.attempt.min(u32::from(u16::MAX)) as u16);
@@ -160,12 +160,12 @@ impl GrpcClient {
         if ordered {
             let group = shared.message_group(msg);
             let by_group = shared.model.blocking == Blocking::MessageGroup;
-            self.drop_following(call.lane, |d| match by_group {
+            self.drop_following(call.sequence, |d| match by_group {
                 false => d.handle.queue == queue,
                 true => group.is_some() && shared.message_group(d.handle.msg) == group,
             });
         }
-        self.next_of_lane(shared, call.lane);
+        self.next_of_sequence(shared, call.sequence);
     }
 
     /// A message that a scripted consumer holds.

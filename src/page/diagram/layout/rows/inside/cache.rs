@@ -9,7 +9,7 @@ use crate::diagram::layout::{
     wire, Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Style,
 };
 use crate::diagram::scene::inside::Cache;
-use crate::diagram::scene::{Lane, Link, Tone, Words};
+use crate::diagram::scene::{Link, QueueRow, Tone, Words};
 use crate::diagram::svg::Path;
 use crate::state::message::MessageState;
 use crate::state::system::Gate;
@@ -28,7 +28,7 @@ const TIMER_FRACTION: f64 = 0.6;
 pub(super) fn draw(
     context: &Context<'_>,
     picture: &mut Picture,
-    (id, lane): (ClientId, &Lane),
+    (id, queue): (ClientId, &QueueRow),
     cache: &Cache,
     card: Rect,
     lines: Lines,
@@ -63,7 +63,8 @@ pub(super) fn draw(
     } else if cache.is_grpc() {
         vec![text.received().into()]
     } else {
-        lane.names
+        queue
+            .names
             .iter()
             .map(|name| text.cache_of(&name.text).into())
             .chain([text.cache().into()])
@@ -82,7 +83,7 @@ pub(super) fn draw(
     let tray = stored.inner(0.0, 2.0);
     picture.add(Shape::Panel("vacancy", metrics.pad()), tray);
     if !cache.is_grpc() {
-        picture.anchor(Anchor::PullsInto(id, lane.queue), tray);
+        picture.anchor(Anchor::PullsInto(id, queue.queue), tray);
     }
     for (chip, rect) in
         sequence::tokens(context, picture, &cache.messages, tray.inner(metrics.gap(), 0.0))
@@ -106,7 +107,7 @@ pub(super) fn draw(
     remark(context, picture, cache, bands.below.below(note.bottom()));
     if lines.has_footer {
         picture.add(Shape::Panel("rule", 0.0), Rect { y: bands.footer.y, h: 1.0, ..card });
-        footer(context, picture, (id, lane), cache, bands.footer);
+        footer(context, picture, (id, queue), cache, bands.footer);
     }
 }
 
@@ -222,7 +223,7 @@ fn remark(context: &Context<'_>, picture: &mut Picture, cache: &Cache, line: Rec
 fn footer(
     context: &Context<'_>,
     picture: &mut Picture,
-    (id, lane): (ClientId, &Lane),
+    (id, queue): (ClientId, &QueueRow),
     cache: &Cache,
     mut line: Rect,
 ) {
@@ -239,7 +240,7 @@ fn footer(
         return;
     };
 
-    picture.anchor(Anchor::LocalOffset(id, lane.queue, offset), Rect { w: 0.0, ..line });
+    picture.anchor(Anchor::LocalOffset(id, queue.queue, offset), Rect { w: 0.0, ..line });
     if let Some(timer) = &cache.commit {
         picture.timer(&mut line, timer, TIMER_FRACTION);
     }

@@ -9,7 +9,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::wire::{self, HEAD};
 use crate::diagram::layout::{Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style};
 use crate::diagram::scene::inside::{ConsumerInside, Served};
-use crate::diagram::scene::{Consumer, Host, Lane, Link, Lock};
+use crate::diagram::scene::{Consumer, Host, Link, Lock, QueueRow};
 use crate::diagram::svg::Path;
 use crate::state::system::ThreadPool;
 
@@ -28,7 +28,7 @@ const MAX_SQUARES: u16 = 2 * THREADS_PER_LINE;
 /// One queue of the open consumer.
 struct Row<'a> {
     served: &'a Served,
-    lane: &'a Lane,
+    queue: &'a QueueRow,
     host: Option<&'a Host>,
     lock: Option<&'a Lock>,
     /// Whether an outage or a partition separates the two.
@@ -58,16 +58,16 @@ pub(super) fn place(
 
     let mut rows = Vec::new();
     for served in &inside.queues {
-        let lane = &scene.lanes[served.lane];
+        let queue = &scene.queues[served.queue];
         rows.push(Row {
             served,
-            lane,
+            queue,
             host: scene
                 .brokers
                 .iter()
-                .find(|host| host.id == ActionTarget::Broker(lane.queue.broker)),
-            lock: lane.lock().filter(|_| parts.locks),
-            is_cut: consumer.unreachable.contains(&lane.queue.broker),
+                .find(|host| host.id == ActionTarget::Broker(queue.queue.broker)),
+            lock: queue.lock().filter(|_| parts.locks),
+            is_cut: consumer.unreachable.contains(&queue.queue.broker),
         });
     }
 
@@ -132,7 +132,7 @@ fn side_by_side(
     let channel = left.take_right(CHANNEL);
     let panel = start_panel(context, picture, inside, right);
 
-    let by_broker = || rows.chunk_by(|a, b| a.lane.queue.broker == b.lane.queue.broker);
+    let by_broker = || rows.chunk_by(|a, b| a.queue.queue.broker == b.queue.queue.broker);
     let titles_h = by_broker().count() as f64 * (metrics.open_title() + SECTION_GAP);
     let rows_h = area.h - titles_h - height_below(context, metrics, inside, right.w);
     let pitch = (rows_h / rows.len().max(1) as f64).floor().max(card_h + SECTION_GAP);
@@ -252,8 +252,8 @@ fn commit_wire(
     };
     if !context.cue.parts.offsets
         || inside.broadcasts
-        || row.lane.reset.is_some()
-        || row.lane.committed.unwrap_or(0) == local as usize
+        || row.queue.reset.is_some()
+        || row.queue.committed.unwrap_or(0) == local as usize
     {
         return;
     }
@@ -284,7 +284,7 @@ fn one_above_the_other(
         queue_lines.height(metrics) + if row.lock.is_some() { line_h } else { 0.0 } + metrics.gap()
     };
 
-    for of_broker in rows.chunk_by(|a, b| a.lane.queue.broker == b.lane.queue.broker) {
+    for of_broker in rows.chunk_by(|a, b| a.queue.queue.broker == b.queue.queue.broker) {
         let mut zone = area.take_top(line_h + of_broker.iter().map(pitch).sum::<f64>());
         broker_zone(context, picture, &of_broker[0], &mut zone, line_h);
 
@@ -415,7 +415,7 @@ fn cache_card(
     match &row.served.cache {
         Ok(cache) => {
             picture.card(card);
-            cache::draw(context, picture, (inside.id, row.lane), cache, card, lines);
+            cache::draw(context, picture, (inside.id, row.queue), cache, card, lines);
         }
         Err(reason) => {
             picture.add(Shape::Panel("deleted", picture.metrics.pad()), card);

@@ -55,7 +55,7 @@ fn row(context: &Context<'_>, picture: &mut Picture, index: &Index, card: Rect) 
         Some(_) => None,
     };
     picture.card(card);
-    picture.anchor(index.shelf.map_or(Anchor::Lane(index.queue), Anchor::Shelf), card);
+    picture.anchor(index.shelf.map_or(Anchor::QueueRow(index.queue), Anchor::Shelf), card);
     picture.start_decoration();
 
     let mut band = card.inner(metrics.pad(), metrics.gap() / 2.0);

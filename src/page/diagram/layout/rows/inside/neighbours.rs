@@ -174,7 +174,7 @@ pub(super) fn consumers_beside(
         let busy = consumer.tasks.iter().filter(|task| is_alone || task.link == Link::Active);
         let queues: BTreeSet<_> = busy.chain(task).flat_map(|task| &task.sources).collect();
         for queue in queues {
-            if let Some(row) = picture.at(&Anchor::Lane(*queue)) {
+            if let Some(row) = picture.at(&Anchor::QueueRow(*queue)) {
                 let link = if consumer.unreachable.contains(&queue.broker) {
                     Link::Stopped
                 } else {

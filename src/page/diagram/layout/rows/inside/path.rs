@@ -83,7 +83,7 @@ fn to_channel(picture: &Picture, entry: Rect, fraction: f64, y: f64) -> Vec<Poin
     let is_above = entry.y < y;
     let start = (x, if is_above { entry.bottom() } else { entry.y });
 
-    let is_row = |anchor: &Anchor| matches!(anchor, Anchor::Lane(_) | Anchor::Shelf(_));
+    let is_row = |anchor: &Anchor| matches!(anchor, Anchor::QueueRow(_) | Anchor::Shelf(_));
     let row = picture.anchors().find(|(anchor, rect)| is_row(anchor) && rect.overlap(&entry) > 0.0);
     let Some((_, row)) = row.filter(|(_, row)| (start.1 - y).abs() > row.h) else {
         return vec![start, (x, y)];

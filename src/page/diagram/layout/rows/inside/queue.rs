@@ -8,7 +8,7 @@ use crate::diagram::layout::{
     strip, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
 };
 use crate::diagram::scene::inside::{Inside, Served};
-use crate::diagram::scene::{Lane, Lock, Words};
+use crate::diagram::scene::{Lock, QueueRow, Words};
 use crate::diagram::svg::Path;
 
 /// Width of the line that marks an offset.
@@ -69,19 +69,19 @@ pub(super) fn draw(
     let metrics = picture.metrics;
     let parts = context.cue.parts;
     let text = context.inside_text();
-    let lane = &context.scene.lanes[served.lane];
+    let queue = &context.scene.queues[served.queue];
     let Bands { mut above, tokens, mut below, footer } = lines.bands(metrics, card);
     let range = &served.stored.range;
 
-    picture.subject = Some(Subject::Queue(lane.queue));
+    picture.subject = Some(Subject::Queue(queue.queue));
     picture.card(card);
-    picture.anchor(Anchor::Lane(lane.queue), card);
+    picture.anchor(Anchor::QueueRow(queue.queue), card);
 
     let mut first_line = above.take_top(metrics.line());
     let mut band = tokens.centred(tokens.w, metrics.token.1);
     let name_w = if parts.offsets { first_line.w * NAME_FRACTION } else { first_line.w };
     let name_w =
-        picture.text(Rect { w: name_w, ..first_line }, Style::Strong, Align::Start, &lane.names);
+        picture.text(Rect { w: name_w, ..first_line }, Style::Strong, Align::Start, &queue.names);
     let maximum_w = metrics.measure(Style::Note, text.maximum()).ceil();
     let deleted = Rect { w: name_w, ..band };
     if parts.offsets {
@@ -115,7 +115,7 @@ pub(super) fn draw(
 
     for (offset, stored, rect) in sequence::draw_counts(picture, &cells).into_iter().rev() {
         strip::token(picture, context.cue, &stored.chip, rect);
-        picture.anchor(Anchor::Slot(lane.queue, offset as usize), rect);
+        picture.anchor(Anchor::Slot(queue.queue, offset as usize), rect);
         picture.anchor(Anchor::Stored(stored.chip.name.msg), rect);
         if parts.offsets || parts.pulls {
             picture.remark(
@@ -140,7 +140,7 @@ pub(super) fn draw(
     let broadcasts =
         matches!(&context.scene.inside, Some(Inside::Consumer(open)) if open.broadcasts);
     if !broadcasts {
-        picture.optional_text(first_line, lane.lag.tone.into(), Align::End, &lane.lag.words);
+        picture.optional_text(first_line, queue.lag.tone.into(), Align::End, &queue.lag.words);
     }
 
     let x = edge(range.end);
@@ -155,9 +155,9 @@ pub(super) fn draw(
         return footer.x + picture.label(footer, Style::Note, Align::Start, note);
     }
 
-    let offset = lane.committed.map_or(range.start, |offset| offset as i64);
+    let offset = queue.committed.map_or(range.start, |offset| offset as i64);
     let x = if offset < range.start { deleted.centre().0 } else { edge(offset) };
-    committed(context, picture, lane, x, band.y, footer)
+    committed(context, picture, queue, x, band.y, footer)
 }
 
 fn pole(picture: &mut Picture, class: &'static str, x: f64, top: f64, bottom: f64) {
@@ -202,16 +202,16 @@ fn would_repeat(context: &Context<'_>, picture: &mut Picture, cells: &[Rect], li
 fn committed(
     context: &Context<'_>,
     picture: &mut Picture,
-    lane: &Lane,
+    queue: &QueueRow,
     x: f64,
     top: f64,
     line: Rect,
 ) -> f64 {
     let text = context.inside_text();
-    if let Some(group) = lane.group {
-        picture.anchor(Anchor::Committed(lane.queue, group), Rect { x, w: 0.0, ..line });
+    if let Some(group) = queue.group {
+        picture.anchor(Anchor::Committed(queue.queue, group), Rect { x, w: 0.0, ..line });
     }
-    let Some(offset) = lane.committed else {
+    let Some(offset) = queue.committed else {
         return line.x + picture.label(line, Style::Note, Align::Start, text.nothing_committed());
     };
 
@@ -244,7 +244,7 @@ pub(super) fn lock_beside(
 
     context.lock_ring(
         picture,
-        context.scene.lanes[served.lane].queue,
+        context.scene.queues[served.queue].queue,
         lock,
         tokens.centred(side, side),
     );
@@ -265,7 +265,7 @@ pub(super) fn lock_in_line(
     let side = metrics.title();
     context.lock_ring(
         picture,
-        context.scene.lanes[served.lane].queue,
+        context.scene.queues[served.queue].queue,
         lock,
         line.take_left(side).centred(side, side),
     );

@@ -42,7 +42,7 @@ pub(super) fn draw(
         columns.push((Column::Filter, text.filter()));
     }
     if context.cue.parts.locks {
-        let mut locks = context.scene.lanes.iter().filter_map(|lane| lane.lock()).peekable();
+        let mut locks = context.scene.queues.iter().filter_map(|queue| queue.lock()).peekable();
         let is_pop = locks.peek().is_some() && locks.all(|lock| lock.is_order_block);
         columns.push((Column::Lock, if is_pop { text.blocked_by() } else { text.lock() }));
     }

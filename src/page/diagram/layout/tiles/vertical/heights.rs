@@ -48,7 +48,7 @@ impl Heights {
             + context.below_tokens(metrics, Need::Least)
             + metrics.gap();
 
-        let has_groups = scene.lanes.iter().any(|lane| lane.most_readers > 1);
+        let has_groups = scene.queues.iter().any(|queue| queue.most_readers > 1);
         let locks = if context.cue.reserved.locks && scene.can_lock {
             LOCK_H + when(has_groups, CROSSING_H)
         } else {

@@ -21,20 +21,20 @@ const ROW: f64 = 30.0;
 const GAP: f64 = 8.0;
 
 /// A box for one queue, or for the groups on which the selector throws.
-struct Lane<'a> {
+struct QueueRow<'a> {
     landing: Landing,
     rows: Vec<&'a Row>,
     y: f64,
 }
 
-impl Lane<'_> {
+impl QueueRow<'_> {
     fn height(&self) -> f64 {
         ROW * self.rows.len().max(1) as f64 + 4.0
     }
 }
 
 /// Lays out the boxes of one side from top to bottom.
-fn lanes<'a>(rows: &'a [Row], n: u32, of: fn(&Row) -> Landing) -> Vec<Lane<'a>> {
+fn queues<'a>(rows: &'a [Row], n: u32, of: fn(&Row) -> Landing) -> Vec<QueueRow<'a>> {
     let mut landings: Vec<Landing> = match n {
         0..=MAX_BOXES => (0..n).map(Landing::Queue).collect(),
         _ => Vec::new(),
@@ -55,14 +55,17 @@ fn lanes<'a>(rows: &'a [Row], n: u32, of: fn(&Row) -> Landing) -> Vec<Lane<'a>> 
         (a, b) => a == b,
     };
     let mut y = 22.0;
-    let mut lanes = Vec::new();
+    let mut queues = Vec::new();
     for landing in landings {
-        let lane =
-            Lane { landing, rows: rows.iter().filter(|row| same(of(row), landing)).collect(), y };
-        y += lane.height() + GAP;
-        lanes.push(lane);
+        let queue = QueueRow {
+            landing,
+            rows: rows.iter().filter(|row| same(of(row), landing)).collect(),
+            y,
+        };
+        y += queue.height() + GAP;
+        queues.push(queue);
     }
-    lanes
+    queues
 }
 
 /// Renders the resize diagram card.
@@ -70,29 +73,29 @@ pub(crate) fn card(view: &View<'_>) -> Html {
     let (results, texts) = (view.results, view.texts);
     let width = f64::from(view.inner());
     let sides = [
-        lanes(&results.rows, results.from, |row| row.from),
-        lanes(&results.rows, results.to, |row| row.to),
+        queues(&results.rows, results.from, |row| row.from),
+        queues(&results.rows, results.to, |row| row.to),
     ];
-    let end = |lanes: &[Lane<'_>]| lanes.last().map_or(0.0, |lane| lane.y + lane.height());
-    let height = sides.iter().map(|lanes| end(lanes)).fold(40.0, f64::max) + 4.0;
+    let end = |queues: &[QueueRow<'_>]| queues.last().map_or(0.0, |queue| queue.y + queue.height());
+    let height = sides.iter().map(|queues| end(queues)).fold(40.0, f64::max) + 4.0;
     let box_w = (width * 0.34).clamp(84.0, 150.0);
     let mut draw = Draw::new();
     draw.text("from", "routing-count", (0.0, 13.0), texts.n_only(results.from));
     draw.text("to", "routing-count end", (width, 13.0), texts.n_only(results.to));
     let ends = [box_w - 10.0, width - box_w + 10.0];
-    for (side, lanes) in sides.iter().enumerate() {
+    for (side, queues) in sides.iter().enumerate() {
         let mut inner = Draw::new();
-        for (place, lane) in lanes.iter().enumerate() {
+        for (place, queue) in queues.iter().enumerate() {
             let mut shapes = Draw::new();
-            queue_box(&mut shapes, view, side, lane, (width, box_w));
+            queue_box(&mut shapes, view, side, queue, (width, box_w));
             inner.group(place, "", (0.0, 0.0), shapes);
         }
         draw.group(side, "", (0.0, 0.0), inner);
     }
     let y_of = |side: usize, row: &Row| {
-        sides[side].iter().find_map(|lane| {
-            let place = lane.rows.iter().position(|other| other.place == row.place)?;
-            Some(lane.y + 2.0 + ROW * (place as f64 + 0.5))
+        sides[side].iter().find_map(|queue| {
+            let place = queue.rows.iter().position(|other| other.place == row.place)?;
+            Some(queue.y + 2.0 + ROW * (place as f64 + 0.5))
         })
     };
     let mut inner = Draw::new();
@@ -111,8 +114,8 @@ pub(crate) fn card(view: &View<'_>) -> Html {
     let moved = results.rows.iter().filter(|row| row.moves()).count() as u32;
     let alt = texts.row_alt(moved, results.rows.len(), results.from, results.to);
     let side = html! { <span class="small muted">{ texts.moves_bold() }</span> };
-    let hidden = |lanes: &[Lane<'_>], n: u32| {
-        n - lanes.iter().filter(|lane| lane.landing.queue().is_some()).count() as u32
+    let hidden = |queues: &[QueueRow<'_>], n: u32| {
+        n - queues.iter().filter(|queue| queue.landing.queue().is_some()).count() as u32
     };
     let empty = hidden(&sides[0], results.from).max(hidden(&sides[1], results.to));
     let body = html! {<>
@@ -127,24 +130,24 @@ fn queue_box(
     draw: &mut Draw,
     view: &View<'_>,
     side: usize,
-    lane: &Lane<'_>,
+    queue_row: &QueueRow<'_>,
     (width, box_w): (f64, f64),
 ) {
     let x = if side == 0 { 0.0 } else { width - box_w };
-    let rect = Rect { x, y: lane.y, w: box_w, h: lane.height() };
+    let rect = Rect { x, y: queue_row.y, w: box_w, h: queue_row.height() };
     draw.rect("box", "routing-box", rect, 8.0);
-    let name = match lane.landing {
+    let name = match queue_row.landing {
         Landing::Queue(queue) => format!("q{queue}"),
         Landing::Throws(_) => view.texts.nowhere().to_owned(),
         Landing::Platform => "–".to_owned(),
     };
     let (at, class) = if side == 0 {
-        ((x + 10.0, lane.y + 21.0), "routing-queue")
+        ((x + 10.0, queue_row.y + 21.0), "routing-queue")
     } else {
-        ((x + box_w - 10.0, lane.y + 21.0), "routing-queue end")
+        ((x + box_w - 10.0, queue_row.y + 21.0), "routing-queue end")
     };
     draw.text("name", class, at, name);
-    for (place, row) in lane.rows.iter().enumerate() {
+    for (place, row) in queue_row.rows.iter().enumerate() {
         let Some((letter, hue)) = view.results.looks.get(row.place as usize) else { continue };
         let look = Look {
             label: AttrValue::from(letter.clone()),
@@ -155,7 +158,7 @@ fn queue_box(
         let mut inner = Draw::new();
         shape(&mut inner, &look);
         let x = if side == 0 { x + box_w - TOKEN.0 - 10.0 } else { x + 10.0 };
-        let y = lane.y + 2.0 + ROW * place as f64 + (ROW - TOKEN.1) / 2.0;
+        let y = queue_row.y + 2.0 + ROW * place as f64 + (ROW - TOKEN.1) / 2.0;
         draw.group(place, "", (x, y), inner);
     }
 }

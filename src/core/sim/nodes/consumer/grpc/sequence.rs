@@ -1,6 +1,6 @@
-//! Lanes: sequences of messages that a gRPC consumer handles serially. A push consumer of an
-//! ordered group uses one lane per received batch or, with the FIFO accelerator or the `documents`
-//! model, one per message group in the batch. In an unordered group each message is its own lane.
+//! Sequences of messages that a gRPC consumer handles serially. A push consumer of an
+//! ordered group uses one sequence per received batch or, with the FIFO accelerator or the `documents`
+//! model, one per message group in the batch. In an unordered group each message is its own sequence.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -15,9 +15,9 @@ use crate::protocol::pop_packet::{Act, Delivery, GrpcCode, Handle, PopPacket};
 use crate::protocol::pop_timer::GrpcTimer;
 use crate::runtime::shared::Shared;
 
-/// State of a lane's first message.
+/// State of a sequence's first message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum LaneState {
+pub enum SequenceState {
     /// Waiting for a thread.
     Ready,
     /// A listener call runs, or is about to begin.
@@ -43,7 +43,7 @@ pub enum LaneState {
 
 /// A sequence of messages that are handled serially.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Lane {
+pub struct Sequence {
     /// Number at its client.
     pub number: u32,
     /// The receive loop that its messages came from.
@@ -53,7 +53,7 @@ pub struct Lane {
     /// Attempt of the first one, from 1.
     pub attempt: u32,
     /// State of the first one.
-    pub state: LaneState,
+    pub state: SequenceState,
 }
 
 /// A listener call.
@@ -61,8 +61,8 @@ pub struct Lane {
 pub struct GrpcCall {
     /// Number at its client.
     pub number: u32,
-    /// Its lane.
-    pub lane: u32,
+    /// Its sequence.
+    pub sequence: u32,
     /// The message.
     pub delivery: Delivery,
     /// Attempt.
@@ -86,7 +86,7 @@ fn kind_of(act: Act) -> ActKind {
 }
 
 impl GrpcClient {
-    /// Makes lanes of a received batch and starts them.
+    /// Makes sequences of a received batch and starts them.
     pub(super) fn consume(&mut self, shared: &mut Shared, receive: u32, batch: &[Delivery]) {
         let fifo = self.fifo == Some(true);
         let by_group = self.accelerator || shared.model.blocking == Blocking::MessageGroup;
@@ -109,22 +109,28 @@ impl GrpcClient {
         for (_, messages) in split {
             let number = self.next_number();
             let attempt = messages.front().map_or(1, Delivery::attempt);
-            self.lanes.push(Lane { number, receive, messages, attempt, state: LaneState::Ready });
+            self.sequences.push(Sequence {
+                number,
+                receive,
+                messages,
+                attempt,
+                state: SequenceState::Ready,
+            });
             self.execute(shared, number);
         }
     }
 
-    fn lane(&mut self, number: u32) -> Option<&mut Lane> {
-        self.lanes.iter_mut().find(|lane| lane.number == number)
+    fn sequence(&mut self, number: u32) -> Option<&mut Sequence> {
+        self.sequences.iter_mut().find(|sequence| sequence.number == number)
     }
 
-    /// Takes a thread for the first message of a lane, or queues the lane.
+    /// Takes a thread for the first message of a sequence, or queues the sequence.
     fn execute(&mut self, shared: &mut Shared, number: u32) {
         if matches!(self.closing, Some(Closing::Threads | Closing::Pause)) {
             return;
         }
-        if let Some(lane) = self.lane(number) {
-            lane.state = LaneState::Ready;
+        if let Some(sequence) = self.sequence(number) {
+            sequence.state = SequenceState::Ready;
         }
         if self.busy >= self.threads || !self.pool_waiting.is_empty() {
             self.pool_waiting.push_back(number);
@@ -144,18 +150,20 @@ impl GrpcClient {
         }
     }
 
-    fn begin_call(&mut self, shared: &mut Shared, lane_number: u32) {
+    fn begin_call(&mut self, shared: &mut Shared, sequence_number: u32) {
         let number = self.next_number();
         let now_ms = shared.now_ms;
-        let Some(lane) = self.lane(lane_number) else { return self.release_thread(shared) };
-        let Some(delivery) = lane.messages.front().copied() else {
+        let Some(sequence) = self.sequence(sequence_number) else {
             return self.release_thread(shared);
         };
-        lane.state = LaneState::Calling;
-        let attempt = lane.attempt;
+        let Some(delivery) = sequence.messages.front().copied() else {
+            return self.release_thread(shared);
+        };
+        sequence.state = SequenceState::Calling;
+        let attempt = sequence.attempt;
         self.calls.push(GrpcCall {
             number,
-            lane: lane_number,
+            sequence: sequence_number,
             delivery,
             attempt,
             running: false,
@@ -202,7 +210,7 @@ impl GrpcClient {
     /// A listener of a push consumer returned (`eraseFifoMessage`, `eraseMessage`).
     fn after_push_call(&mut self, shared: &mut Shared, call: &GrpcCall) {
         if matches!(call.outcome, Outcome::Success | Outcome::Commit) {
-            return self.act(shared, call.lane, Act::Ack);
+            return self.act(shared, call.sequence, Act::Ack);
         }
         let Some(settings) = self.settings.clone() else { return };
         let wait_ms = settings.backoff.policy().next_attempt_delay_ms(call.attempt);
@@ -211,28 +219,28 @@ impl GrpcClient {
         let (client, attempt) = (self.id, call.attempt.min(u32::from(u16::MAX)) as u16);
         if self.fifo != Some(true) {
             shared.fact(Fact::Pop(PopFact::AttemptFailed { client, queue, msg, attempt, next_ms }));
-            return self.act(shared, call.lane, Act::Change(wait_ms));
+            return self.act(shared, call.sequence, Act::Change(wait_ms));
         }
         if call.attempt >= settings.max_attempts {
             shared.fact(Fact::Pop(PopFact::ForwardedToDeadLetter { client, msg, attempt }));
-            return self.act(shared, call.lane, Act::Dead);
+            return self.act(shared, call.sequence, Act::Dead);
         }
         shared.fact(Fact::Pop(PopFact::AttemptFailed { client, queue, msg, attempt, next_ms }));
-        if let Some(lane) = self.lane(call.lane) {
-            lane.attempt += 1;
-            lane.state = LaneState::BackOff { until_ms: next_ms };
-            shared.at(next_ms, self.timer(GrpcTimer::Lane(call.lane)));
+        if let Some(sequence) = self.sequence(call.sequence) {
+            sequence.attempt += 1;
+            sequence.state = SequenceState::BackOff { until_ms: next_ms };
+            shared.at(next_ms, self.timer(GrpcTimer::Sequence(call.sequence)));
         }
     }
 
-    /// Sends an action on a lane's first message to the proxy.
+    /// Sends an action on a sequence's first message to the proxy.
     pub(super) fn act(&mut self, shared: &mut Shared, number: u32, act: Act) {
-        let Some(lane) = self.lane(number) else { return };
-        let Some(delivery) = lane.messages.front().copied() else { return };
-        lane.state = LaneState::Acting { act };
+        let Some(sequence) = self.sequence(number) else { return };
+        let Some(delivery) = sequence.messages.front().copied() else { return };
+        sequence.state = SequenceState::Acting { act };
         let (group, handle) = (self.group, delivery.handle);
         let limit_ms = shared.model.grpc_request_timeout_ms;
-        self.send_request(shared, limit_ms, Pending::Lane { number }, |rpc| PopPacket::Act {
+        self.send_request(shared, limit_ms, Pending::Sequence { number }, |rpc| PopPacket::Act {
             rpc,
             group,
             handle: Some(Rc::new(handle)),
@@ -240,16 +248,16 @@ impl GrpcClient {
         });
     }
 
-    pub(super) fn on_lane_acted(
+    pub(super) fn on_sequence_acted(
         &mut self,
         shared: &mut Shared,
         number: u32,
         result: Result<Rc<Handle>, GrpcCode>,
     ) {
         let push = self.is_push();
-        let Some(lane) = self.lane(number) else { return };
-        let LaneState::Acting { act } = lane.state else { return };
-        let Some(delivery) = lane.messages.front().copied() else { return };
+        let Some(sequence) = self.sequence(number) else { return };
+        let SequenceState::Acting { act } = sequence.state else { return };
+        let Some(delivery) = sequence.messages.front().copied() else { return };
         let (client, msg) = (self.id, delivery.handle.msg);
         match result {
             Ok(_) => {
@@ -272,27 +280,30 @@ impl GrpcClient {
                     next_ms,
                 }));
                 if let Some(at_ms) = next_ms {
-                    if let Some(lane) = self.lane(number) {
-                        lane.state = LaneState::ActAgain { act, at_ms };
+                    if let Some(sequence) = self.sequence(number) {
+                        sequence.state = SequenceState::ActAgain { act, at_ms };
                     }
-                    return shared.at(at_ms, self.timer(GrpcTimer::Lane(number)));
+                    return shared.at(at_ms, self.timer(GrpcTimer::Sequence(number)));
                 }
             }
         }
-        self.next_of_lane(shared, number);
+        self.next_of_sequence(shared, number);
     }
 
-    /// Finishes a lane's first message, then starts the next one or ends the lane.
-    pub(super) fn next_of_lane(&mut self, shared: &mut Shared, number: u32) {
-        let Some(index) = self.lanes.iter().position(|lane| lane.number == number) else { return };
-        let lane = &mut self.lanes[index];
-        let done = lane.messages.pop_front();
-        let receive = lane.receive;
-        let next = lane.messages.front().copied();
+    /// Finishes a sequence's first message, then starts the next one or ends the sequence.
+    pub(super) fn next_of_sequence(&mut self, shared: &mut Shared, number: u32) {
+        let Some(index) = self.sequences.iter().position(|sequence| sequence.number == number)
+        else {
+            return;
+        };
+        let sequence = &mut self.sequences[index];
+        let done = sequence.messages.pop_front();
+        let receive = sequence.receive;
+        let next = sequence.messages.front().copied();
         if let Some(next) = next {
-            lane.attempt = next.attempt();
+            sequence.attempt = next.attempt();
         } else {
-            self.lanes.remove(index);
+            self.sequences.remove(index);
         }
         if let Some(done) = done {
             self.evict(receive, &done);
@@ -304,26 +315,27 @@ impl GrpcClient {
         }
     }
 
-    /// Removes the messages after a lane's first that match `left`, without acknowledging them.
+    /// Removes the messages after a sequence's first that match `left`, without acknowledging them.
     pub(super) fn drop_following(&mut self, number: u32, left: impl Fn(&Delivery) -> bool) {
-        if let Some(lane) = self.lane(number) {
-            let first = lane.messages.pop_front();
-            lane.messages.retain(|d| !left(d));
-            lane.messages.extend(first);
-            lane.messages.rotate_right(1.min(lane.messages.len()));
+        if let Some(sequence) = self.sequence(number) {
+            let first = sequence.messages.pop_front();
+            sequence.messages.retain(|d| !left(d));
+            sequence.messages.extend(first);
+            sequence.messages.rotate_right(1.min(sequence.messages.len()));
         }
     }
 
-    pub(super) fn on_lane_timer(&mut self, shared: &mut Shared, number: u32) {
+    pub(super) fn on_sequence_timer(&mut self, shared: &mut Shared, number: u32) {
         let now_ms = shared.now_ms;
-        match self.lane(number).map(|lane| lane.state) {
-            Some(LaneState::BackOff { until_ms }) if until_ms <= now_ms => {
+        match self.sequence(number).map(|sequence| sequence.state) {
+            Some(SequenceState::BackOff { until_ms }) if until_ms <= now_ms => {
                 self.execute(shared, number);
             }
-            Some(LaneState::ActAgain { act, at_ms }) if at_ms <= now_ms => {
+            Some(SequenceState::ActAgain { act, at_ms }) if at_ms <= now_ms => {
                 if act == Act::Dead {
-                    let lane = self.lane(number);
-                    let head = lane.and_then(|l| Some((l.messages.front()?.handle.msg, l.attempt)));
+                    let sequence = self.sequence(number);
+                    let head =
+                        sequence.and_then(|l| Some((l.messages.front()?.handle.msg, l.attempt)));
                     if let Some((msg, attempt)) = head {
                         let (client, attempt) = (self.id, attempt.min(u32::from(u16::MAX)) as u16);
                         shared.fact(Fact::Pop(PopFact::ForwardedToDeadLetter {

@@ -115,7 +115,7 @@ pub(super) struct Consumers {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Lane {
+pub(crate) struct QueueState {
     pub(super) lag: u32,
     pub(super) steps: Vec<Step>,
     pub(super) unfinished: BTreeMap<MsgId, Unfinished>,
@@ -140,7 +140,7 @@ pub(crate) struct Lane {
     pub longest_wait_ms: Ms,
 }
 
-impl Lane {
+impl QueueState {
     pub(super) fn ongoing_stalls(
         &self,
         event: u32,

@@ -1,4 +1,4 @@
-//! View types of a lane (one queue): offsets, records, the lock or POP order block, and the stall
+//! View types of a queue: offsets, records, the lock or POP order block, and the stall
 //! cause.
 
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use crate::history::Run;
 
 /// A queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LaneView {
+pub struct QueueView {
     /// The queue.
     pub queue: MessageQueue,
     /// Short name, such as `q1`.
@@ -61,7 +61,7 @@ pub struct LaneView {
     pub rows: Vec<RowView>,
 }
 
-impl LaneView {
+impl QueueView {
     /// Returns the consumer lag, `max - next`, which includes in-flight messages.
     pub fn lag(&self) -> i64 {
         (self.max - self.next).max(0)
@@ -73,7 +73,7 @@ impl LaneView {
     }
 }
 
-/// The position of one record in a lane.
+/// The position of one record in a queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SlotView {
     /// Offset.

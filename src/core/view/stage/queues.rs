@@ -1,4 +1,4 @@
-//! Projection of queues to lanes: the window of visible records, their consumption states, the lock
+//! Projection of queues: the window of visible records, their consumption states, the lock
 //! and the stall cause.
 
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms};
@@ -14,42 +14,42 @@ use super::pop::{self, PopStates};
 use super::producers::is_stored;
 use super::project::{Scene, Tokens};
 use super::{
-    LaneView, LockView, RowState, SlotState, SlotView, StallCause, TokenLocation, TokenState,
+    LockView, QueueView, RowState, SlotState, SlotView, StallCause, TokenLocation, TokenState,
     STRIP_MS,
 };
 
 /// Number of consumed records that stay visible before the consumer offset.
 const SHOWN_CONSUMED: i64 = 2;
 
-/// Number of records after a failing one that are searched for a blocked record; more than a lane
+/// Number of records after a failing one that are searched for a blocked record; more than a queue
 /// shows.
 const BLOCKED_SEARCH_LIMIT: usize = 64;
 
-/// Builds all lanes and adds tokens for their stored and in-flight messages.
-pub(super) fn lanes(scene: &Scene<'_>, tokens: &mut Tokens) -> Vec<LaneView> {
+/// Builds all queues and adds tokens for their stored and in-flight messages.
+pub(super) fn queues(scene: &Scene<'_>, tokens: &mut Tokens) -> Vec<QueueView> {
     let columns = (scene.options.columns)(scene.queues.len());
     scene
         .queues
         .iter()
         .enumerate()
-        .map(|(index, queue)| lane(scene, index, *queue, columns, tokens))
+        .map(|(index, queue)| queue_view(scene, index, *queue, columns, tokens))
         .collect()
 }
 
-fn lane(
+fn queue_view(
     scene: &Scene<'_>,
     index: usize,
     queue: MessageQueue,
     columns: usize,
     tokens: &mut Tokens,
-) -> LaneView {
+) -> QueueView {
     let broker = &scene.world.brokers[queue.broker.index()];
     let (min, max) = broker.store.range(queue);
     let holder = scene.group.and_then(|group| holder(scene, group, queue));
     let recorded = recorded(scene, scene.group, queue);
     let next = local_offset(holder, queue).or(recorded).unwrap_or(min).clamp(0, max);
     let topic = &scene.world.shared.names.topics[queue.topic.index()];
-    let mut view = LaneView {
+    let mut view = QueueView {
         queue,
         name: format!("q{}", queue.id).into(),
         retry: queue.topic != scene.topic,
@@ -77,7 +77,7 @@ fn lane(
         // The slot states depend on the stall cause.
         view.stands = pop::stall_cause(scene, &view);
     }
-    let is_strip = scene.queues.len() > scene.options.most_lanes;
+    let is_strip = scene.queues.len() > scene.options.most_queues;
     if !is_strip || scene.options.opened == Some(queue) {
         fill(scene, &mut view, holder, columns as i64);
         correct_slots(scene, &mut view);
@@ -150,7 +150,7 @@ fn others(scene: &Scene<'_>, queue: MessageQueue, max: i64) -> Vec<(char, i64)> 
 /// are waiting, a gap and the last record follow.
 fn fill(
     scene: &Scene<'_>,
-    view: &mut LaneView,
+    view: &mut QueueView,
     holder: Option<(&Client, &ProcessQueue)>,
     columns: i64,
 ) {
@@ -204,7 +204,7 @@ struct SlotStates<'a> {
 impl<'a> SlotStates<'a> {
     fn new(
         scene: &'a Scene<'a>,
-        view: &LaneView,
+        view: &QueueView,
         holder: Option<(&'a Client, &'a ProcessQueue)>,
     ) -> Self {
         let concurrent = scene
@@ -313,7 +313,7 @@ fn lock(scene: &Scene<'_>, queue: MessageQueue) -> LockView {
 
 fn stall_cause(
     scene: &Scene<'_>,
-    view: &LaneView,
+    view: &QueueView,
     holder: Option<(&Client, &ProcessQueue)>,
 ) -> Option<StallCause> {
     let suspended = view.rows.iter().find_map(|row| match &row.state {
@@ -346,7 +346,7 @@ fn is_left_out(scene: &Scene<'_>) -> bool {
 /// Returns [`StallCause::Retrying`] if the head has failed and blocks a record, visible or not.
 fn retrying(
     scene: &Scene<'_>,
-    view: &LaneView,
+    view: &QueueView,
     holder: Option<(&Client, &ProcessQueue)>,
 ) -> Option<StallCause> {
     let states = SlotStates::new(scene, view, holder);
@@ -358,7 +358,7 @@ fn retrying(
 
 /// Returns the start of a stall: the head's first failure or delivery, or the lock owner's
 /// termination.
-fn since_ms(scene: &Scene<'_>, view: &LaneView, stands: &StallCause) -> Option<Ms> {
+fn since_ms(scene: &Scene<'_>, view: &QueueView, stands: &StallCause) -> Option<Ms> {
     let history = scene.options.history;
     match (stands, &view.lock) {
         (
@@ -373,8 +373,8 @@ fn since_ms(scene: &Scene<'_>, view: &LaneView, stands: &StallCause) -> Option<M
     }
 }
 
-/// Adds the tokens of a lane, higher offsets first, so that no badge is covered.
-fn add_tokens(scene: &Scene<'_>, lane: usize, view: &LaneView, tokens: &mut Tokens) {
+/// Adds the tokens of a queue, higher offsets first, so that no badge is covered.
+fn add_tokens(scene: &Scene<'_>, queue: usize, view: &QueueView, tokens: &mut Tokens) {
     for slot in view.slots.iter().rev() {
         let state = match slot.state {
             SlotState::Ready => TokenState::Ready,
@@ -388,7 +388,7 @@ fn add_tokens(scene: &Scene<'_>, lane: usize, view: &LaneView, tokens: &mut Toke
         tokens.add(
             scene,
             slot.name.clone(),
-            TokenLocation::Slot { lane, offset: slot.offset },
+            TokenLocation::Slot { queue, offset: slot.offset },
             state,
         );
     }
@@ -398,7 +398,7 @@ fn add_tokens(scene: &Scene<'_>, lane: usize, view: &LaneView, tokens: &mut Toke
         for (nth, (message, call)) in messages.enumerate() {
             let span: (Ms, Ms) = (call.since_ms, call.until_ms);
             let state = TokenState::InFlight { from_ms: span.0, until_ms: span.1, again: false };
-            let place = TokenLocation::Row { lane, client: client.id, nth: nth as u32 };
+            let place = TokenLocation::Row { queue, client: client.id, nth: nth as u32 };
             tokens.add(scene, scene.name(message.msg), place, state);
         }
     }
