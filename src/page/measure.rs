@@ -58,10 +58,10 @@ fn floor(count: u32) -> Option<()> {
     let document = web_sys::window()?.document()?;
     let body = document.body()?;
     body.set_inner_html("");
-    let stage = element(&document, &body, "svg", &[("width", "100%"), ("height", "1000")])?;
+    let diagram = element(&document, &body, "svg", &[("width", "100%"), ("height", "1000")])?;
     let groups = (0..count)
         .map(|_| {
-            let group = element(&document, &stage, "g", &[])?;
+            let group = element(&document, &diagram, "g", &[])?;
             element(&document, &group, "rect", &[("width", "36"), ("height", "30"), ("rx", "6")])?;
             let text = element(&document, &group, "text", &[("x", "8"), ("y", "20")])?;
             text.set_text_content(Some("A1"));

@@ -1,7 +1,7 @@
 //! Lesson prose, in both languages. An answer names the same message in each language and is more
 //! than a number, a wrong answer has a reason, a variation's question has an answer, texts are short
 //! enough to read in one go, a glossary term is used by the lesson or chapter that teaches it, and
-//! every state on the stage has a glossary term.
+//! every state on the diagram has a glossary term.
 
 use lockstep_i18n::glossary::{pieces, Piece, TERMS};
 use lockstep_i18n::picker::Chapter;
@@ -150,7 +150,7 @@ fn texts_are_short() {
 }
 
 #[test]
-fn stage_highlights_and_states_are_glossary_terms() {
+fn diagram_highlights_and_states_are_glossary_terms() {
     let path = concat!(env!("LOCKSTEP_ROOT"), "/www/styles/glossary.css");
     let css = std::fs::read_to_string(path).unwrap();
     let lit: Vec<&str> =

@@ -226,7 +226,7 @@ fn a_delayed_message_passes_its_queue_before_its_consumer() {
 }
 
 #[test]
-fn a_message_sent_at_time_zero_travels_on_a_stage_that_has_its_topic() {
+fn a_message_sent_at_time_zero_travels_on_a_diagram_that_has_its_topic() {
     let text = "topic orders FIFO 1 queue\nproducer p1\nat 0s p1 sends A1";
     let session = play(&program("test", text).unwrap());
     let index = FactIndex::of(session.facts());

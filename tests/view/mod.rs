@@ -1,6 +1,6 @@
 //! View models checked against scenarios and conformance cases.
 
+mod diagram;
 mod itinerary;
 mod processed;
 mod routing;
-mod stage;

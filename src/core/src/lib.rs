@@ -10,7 +10,7 @@
 //! | [`sim`] | Brokers, proxies, producers, consumers and the session |
 //! | [`scenario`] | The scenario language: parser, compiler, printer and expectations |
 //! | [`analysis`] | Explanations, guarantees, counterfactuals, diagnosis and fault search |
-//! | [`view`] | Projections for display: stage, timeline, log and charts |
+//! | [`view`] | Projections for display: diagram, timeline, log and charts |
 //!
 //! # Load a scenario
 //!

@@ -1,4 +1,4 @@
-//! Incremental index of past facts for the stage: backlog per queue and consumer group, deliveries,
+//! Incremental index of past facts for the diagram: backlog per queue and consumer group, deliveries,
 //! dead letters, failures and consumer stops. It saves the projection from scanning the facts.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
@@ -35,7 +35,7 @@ struct Track {
     samples: Vec<(Ms, usize)>,
 }
 
-/// History of a run, indexed for the stage.
+/// History of a run, indexed for the diagram.
 #[derive(Clone, Debug, Default)]
 pub struct History {
     seen: usize,

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
-use crate::stage::{SlotState, StageView, TokenState};
+use crate::diagram::{DiagramView, SlotState, TokenState};
 
 /// Maximum number of events that the look-ahead runs.
 const MAX_EVENTS: u32 = 20_000;
@@ -75,7 +75,7 @@ impl States {
         states.fold(Self::NONE, Self::with)
     }
 
-    /// Returns the states that the stage can show as a result of a fact.
+    /// Returns the states that the diagram can show as a result of a fact.
     fn of_fact(fact: Fact, world: &World) -> Self {
         match fact {
             Fact::MessageBuilt { .. } => Self::INITIALIZED,
@@ -105,8 +105,8 @@ impl States {
         }
     }
 
-    /// Returns the states that a stage shows.
-    pub fn of_stage(view: &StageView) -> Self {
+    /// Returns the states that a diagram shows.
+    pub fn of_diagram(view: &DiagramView) -> Self {
         let tokens = view.tokens.iter().map(|token| match token.state {
             TokenState::Initialised => Self::INITIALIZED,
             TokenState::Ready => Self::READY,
@@ -130,7 +130,7 @@ impl States {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_runs::{session, stage};
+    use crate::test_runs::{diagram, session};
 
     #[test]
     fn a_run_without_failures_has_only_the_four_basic_states() {
@@ -153,7 +153,7 @@ mod tests {
             for beat in &program.beats {
                 session.seek_time(beat.at_ms);
                 let groups = 0..session.world().shared.names.groups.len();
-                let shown = groups.map(|group| States::of_stage(&stage(&session, group)));
+                let shown = groups.map(|group| States::of_diagram(&diagram(&session, group)));
                 let shown = shown.fold(States::NONE, States::with);
                 if !known.contains(shown) {
                     missing.push((path.clone(), beat.at_ms, shown.0 & !known.0));

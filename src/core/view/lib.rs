@@ -5,6 +5,7 @@ pub mod actions;
 pub mod charts;
 pub mod client_log;
 pub mod compare;
+pub mod diagram;
 pub mod history;
 pub mod itinerary;
 pub(crate) mod known_queues;
@@ -19,7 +20,6 @@ pub mod pool;
 pub mod routing;
 pub mod scheduled;
 pub mod sequence;
-pub mod stage;
 #[cfg(test)]
 mod test_runs;
 pub mod timeline;

@@ -15,8 +15,8 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
+use crate::diagram::Named;
 use crate::pool::is_scripted;
-use crate::stage::Named;
 
 /// Maximum number of cards.
 const MAX_CARDS: usize = 12;
@@ -238,7 +238,7 @@ fn subscriptions(world: &World) -> Vec<Subscription> {
     all.into_iter().take(MAX_CARDS).collect()
 }
 
-/// Returns the sum of the lags that the stage shows on the topic's queues. The consumer offset is
+/// Returns the sum of the lags that the diagram shows on the topic's queues. The consumer offset is
 /// that of the queue's owner, or else the broker's.
 fn lag(world: &World, (topic, group): Subscription) -> i64 {
     let config = &world.shared.names.topics[topic.index()];
@@ -263,7 +263,7 @@ fn lag(world: &World, (topic, group): Subscription) -> i64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_runs::{session, stage};
+    use crate::test_runs::{diagram, session};
 
     const COMBINATIONS: &str = include_str!("../../../www/lessons/03-4-four-combinations.scn");
     const GLOBAL: &str = include_str!("../../../www/lessons/09-4-global-order.scn");
@@ -307,7 +307,7 @@ mod tests {
         let counts: Vec<_> = cards.iter().map(|c| (c.queues, c.handled, c.lag)).collect();
         assert_eq!(counts, [(1, 0, 4), (2, 1, 3)]);
         for card in cards {
-            let queues = stage(&session, card.group.index()).queues;
+            let queues = diagram(&session, card.group.index()).queues;
             assert_eq!(card.lag, queues.iter().map(|queue| queue.lag()).sum::<i64>());
         }
     }

@@ -13,7 +13,7 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
 use lockstep_sim::world::World;
 
-use crate::stage::Named;
+use crate::diagram::Named;
 
 /// The unfinished work of one consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]

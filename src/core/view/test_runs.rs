@@ -1,10 +1,10 @@
-//! Runs and stages for unit tests.
+//! Runs and diagrams for unit tests.
 
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::session::Session;
 
+use crate::diagram::{project, DiagramView, Options};
 use crate::history::History;
-use crate::stage::{project, Options, StageView};
 
 /// Runs a scenario up to `at_ms`.
 pub(crate) fn session(text: &str, at_ms: Ms) -> Session {
@@ -15,7 +15,7 @@ pub(crate) fn session(text: &str, at_ms: Ms) -> Session {
 }
 
 /// Projects the session's present for a consumer group.
-pub(crate) fn stage(session: &Session, group: usize) -> StageView {
+pub(crate) fn diagram(session: &Session, group: usize) -> DiagramView {
     let (world, mut history) = (session.world(), History::default());
     let group_of = |client: ClientId| world.clients.get(client.index()).map(|c| c.group());
     history.update(session.facts(), 1, &group_of);

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
-use lockstep_view::stage::TokenState;
+use lockstep_view::diagram::TokenState;
 
 use super::slices::addressed;
 use super::Root;
@@ -92,8 +92,8 @@ impl Root {
             .filter(|r| participants(&r.fact).holds(subject, &core.session.world().shared));
         let Some(first_ms) = about.next().map(|record| record.at_ms) else { return };
         let second = self.frame.pair.as_ref().filter(|_| side == Side::Second);
-        let stage = &second.map_or(&self.frame, |pair| &pair.second).stage;
-        let mut living = stage.tokens.iter().filter(|token| token.state != TokenState::Dead);
+        let diagram = &second.map_or(&self.frame, |pair| &pair.second).diagram;
+        let mut living = diagram.tokens.iter().filter(|token| token.state != TokenState::Dead);
         // Waiting records no facts, so the span of a live message extends to the current time.
         let last_ms = match living.any(|token| Subject::Message(token.name.msg) == subject) {
             true => self.play.now(),

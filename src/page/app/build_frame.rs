@@ -7,7 +7,7 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::{MessageQueue, Ms, TopicId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Differences, Side};
-use lockstep_view::stage::{project, LockView, Options, StageView};
+use lockstep_view::diagram::{project, DiagramView, LockView, Options};
 
 use super::comparison::ComparisonState;
 use super::view_state::ViewState;
@@ -71,13 +71,13 @@ pub(super) fn frame(
     Rc::new(Frame { pair: Some(pair), ..one.frame(play, state, settings, revision) })
 }
 
-/// Gives the stage's producers and consumers the names that the scenario declares for the diagram.
-fn apply_labels(stage: &mut StageView, scenario: &Scenario, locale: Locale) {
-    let producers = stage.producers.iter_mut().map(|producer| &mut producer.name);
-    let senders = stage.ports.iter_mut().flat_map(|port| &mut port.senders);
-    let consumers = stage.consumers.iter_mut().map(|consumer| &mut consumer.name);
-    let members = stage.other_groups.iter_mut().flat_map(|group| &mut group.members);
-    let owners = stage.queues.iter_mut().filter_map(|queue| match &mut queue.lock {
+/// Gives the diagram's producers and consumers the names that the scenario declares.
+fn apply_labels(diagram: &mut DiagramView, scenario: &Scenario, locale: Locale) {
+    let producers = diagram.producers.iter_mut().map(|producer| &mut producer.name);
+    let senders = diagram.ports.iter_mut().flat_map(|port| &mut port.senders);
+    let consumers = diagram.consumers.iter_mut().map(|consumer| &mut consumer.name);
+    let members = diagram.other_groups.iter_mut().flat_map(|group| &mut group.members);
+    let owners = diagram.queues.iter_mut().filter_map(|queue| match &mut queue.lock {
         LockView::Held { name, .. } => Some(name),
         _ => None,
     });
@@ -111,9 +111,9 @@ impl View<'_> {
         play.prepare_render(side);
 
         let now_ms = play.shown_ms() as Ms;
-        let mut stage = self.shown_stage(&play.handle(side).read(), now_ms);
-        play.set_queue_count(side, stage.queues.len());
-        apply_labels(&mut stage, self.scenario, settings.locale);
+        let mut diagram = self.shown_diagram(&play.handle(side).read(), now_ms);
+        play.set_queue_count(side, diagram.queues.len());
+        apply_labels(&mut diagram, self.scenario, settings.locale);
 
         let core = play.handle(side).read();
         Frame {
@@ -141,7 +141,7 @@ impl View<'_> {
             given: Rc::clone(play.answers()),
             asked: play.asked(),
             open_ms: play.open_ms(),
-            stage: Rc::new(StageView { withheld: play.asked().is_some(), ..stage }),
+            diagram: Rc::new(DiagramView { withheld: play.asked().is_some(), ..diagram }),
             size: self.size,
             bookmarks: play.bookmarks().all(),
             violations: core.session.violations().into(),
@@ -164,9 +164,9 @@ impl View<'_> {
         }
     }
 
-    /// Projects what the stage shows: the present, or the state that travelling tokens have left.
-    fn shown_stage(&self, core: &RunData, now_ms: Ms) -> StageView {
-        let shown = self.stage(core, core.shown_world(), now_ms);
+    /// Projects what the diagram shows: the present, or the state that travelling tokens have left.
+    fn shown_diagram(&self, core: &RunData, now_ms: Ms) -> DiagramView {
+        let shown = self.diagram(core, core.shown_world(), now_ms);
         match core.trail().travel() {
             Some(travel) => shown.without_departures(&travel.wave.legs),
             None => shown,
@@ -174,7 +174,7 @@ impl View<'_> {
     }
 
     /// Projects a state of the run for the panels.
-    fn stage(&self, core: &RunData, world: &World, now_ms: Ms) -> StageView {
+    fn diagram(&self, core: &RunData, world: &World, now_ms: Ms) -> DiagramView {
         let session = &core.session;
         let options = Options {
             group: self.group,

@@ -42,7 +42,7 @@ use crate::ui::storage::PageWarning;
 use crate::ui::workbench::splitter;
 use crate::ui::workbench::MAX_QUEUES;
 
-/// Stage size in the reference window, used until the stage is measured.
+/// Diagram size in the reference window, used until it is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
 
 /// A message to the root component.
@@ -65,7 +65,7 @@ pub(super) struct Root {
     pub(super) play: Player,
     pub(super) settings: Settings,
     pub(super) state: ViewState,
-    /// The frame that the stage renders.
+    /// The frame that the diagram renders.
     pub(super) frame: Rc<Frame>,
     /// The throttled frame that all other components render; lags behind `frame` during playback.
     throttled: Rc<Frame>,
@@ -328,11 +328,11 @@ impl Root {
         let turn = if stops || sliced || started || is_reported || is_new_beat {
             RenderScope::All
         } else if changes.has_new_picture {
-            RenderScope::Stage
+            RenderScope::Diagram
         } else {
             self.schedule.turn(real_ms, changes.has_run_events)
         };
-        let mut is_throttled_due = turn != RenderScope::Stage;
+        let mut is_throttled_due = turn != RenderScope::Diagram;
         match turn {
             // Painting the clock would take time from a seek.
             RenderScope::Paint if self.play.is_seeking() => return false,
@@ -341,7 +341,7 @@ impl Root {
                 return false;
             }
             RenderScope::Calm => {}
-            RenderScope::Stage | RenderScope::All => {
+            RenderScope::Diagram | RenderScope::All => {
                 // A wave changes the picture, but not the position that the panels describe.
                 let was_current = self.panels_current && !playing;
                 is_throttled_due |= self.rebuild_frame();
@@ -358,14 +358,14 @@ impl Root {
         true
     }
 
-    /// Brings the throttled frame up to date with the stage's frame.
+    /// Brings the throttled frame up to date with the diagram's frame.
     fn refresh_throttled(&mut self) {
         self.schedule.caught_up(self.real_ms);
         self.throttled = Rc::clone(&self.frame);
         self.panels_current = true;
     }
 
-    /// Rebuilds the stage's frame from the current state. Returns whether the focus view's caption
+    /// Rebuilds the diagram's frame from the current state. Returns whether the focus view's caption
     /// has to follow at once.
     fn rebuild_frame(&mut self) -> bool {
         self.schedule.drawn(self.real_ms);
@@ -382,8 +382,8 @@ impl Root {
         let (revision, comparison) = (self.frame.revision + 1, self.comparison.as_mut());
         self.frame = frame(&self.play, &self.state, self.settings, revision, comparison);
         self.play.note_caption();
-        self.schedule.keep_steady(self.frame.stage.queues.len() > MAX_QUEUES);
-        self.schedule.set_travelling(self.play.stage_ms().is_some());
+        self.schedule.keep_steady(self.frame.diagram.queues.len() > MAX_QUEUES);
+        self.schedule.set_travelling(self.play.diagram_ms().is_some());
         if !self.course.is_open && !self.play.is_playground() {
             self.record_progress();
         }
@@ -412,7 +412,7 @@ impl Root {
 
     fn paint(&self) {
         self.play.tell_now();
-        self.painter.set_stage_ms(self.play.stage_ms());
+        self.painter.set_diagram_ms(self.play.diagram_ms());
         let again = self.painter.paint(&Instant {
             now_ms: self.play.displayed_ms(),
             real_ms: self.real_ms,

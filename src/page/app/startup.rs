@@ -10,8 +10,8 @@ pub(super) enum StartupPhase {
     /// No animation frame has run since the chunk arrived.
     #[default]
     Begun,
-    /// The first frame is measuring the stage.
-    Stage,
+    /// The first frame is measuring the diagram.
+    Diagram,
     /// The whole page is rendered.
     Over,
 }
@@ -35,12 +35,12 @@ impl Root {
         }
         let was = self.startup;
         self.startup = match was {
-            StartupPhase::Begun => StartupPhase::Stage,
-            StartupPhase::Stage | StartupPhase::Over => StartupPhase::Over,
+            StartupPhase::Begun => StartupPhase::Diagram,
+            StartupPhase::Diagram | StartupPhase::Over => StartupPhase::Over,
         };
         if was == StartupPhase::Begun {
             self.frames.request();
         }
-        was == StartupPhase::Stage
+        was == StartupPhase::Diagram
     }
 }

@@ -86,7 +86,7 @@ impl Root {
         let Some(tab) = view else { return };
         self.step_views.tab = Some(tab);
         self.state.tab = tab;
-        // On a phone the panel is a bottom sheet, which would take half of the stage's height.
+        // On a phone the panel is a bottom sheet, which would take half of the diagram's height.
         if !self.state.panel_open && (self.state.presenting || is_narrow()) && !is_phone() {
             (self.state.panel_open, self.step_views.opened_drawer) = (true, true);
         }

@@ -37,7 +37,7 @@ pub(super) struct ViewState {
     pub notice: Option<Notice>,
     /// An invalid scenario source from a link, to be shown in the editor.
     pub offered: Option<Rc<str>>,
-    /// Index of the consumer group on the stage.
+    /// Index of the consumer group on the diagram.
     pub group: usize,
     /// The open action menu.
     pub action_menu: Option<ActionMenu>,
@@ -47,7 +47,7 @@ pub(super) struct ViewState {
     pub done: Option<Rc<LastAction>>,
     /// Number of timeline zoom requests and the time range of the latest.
     pub zoom: Option<(u32, (Ms, Ms))>,
-    /// The topic on the stage, if the user chose one other than the group's.
+    /// The topic on the diagram, if the user chose one other than the group's.
     pub topic: Option<TopicId>,
 }
 

@@ -1,8 +1,8 @@
-//! Arrow-key navigation on the stage: up and down between queues, left and right between the
+//! Arrow-key navigation on the diagram: up and down between queues, left and right between the
 //! records of a queue.
 
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage::{QueueView, StageView};
+use lockstep_view::diagram::{DiagramView, QueueView};
 
 /// An arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,11 @@ impl Arrow {
 
 /// Returns the selection after an arrow key. Without a selection in a queue, returns the first
 /// queue.
-pub(crate) fn moved(view: &StageView, selection: Option<Subject>, arrow: Arrow) -> Option<Subject> {
+pub(crate) fn moved(
+    view: &DiagramView,
+    selection: Option<Subject>,
+    arrow: Arrow,
+) -> Option<Subject> {
     let queues = &view.queues;
     let queue = |row: Option<&QueueView>| row.map(|row| Subject::Queue(row.queue));
     let Some((row, slot)) = place(view, selection) else { return queue(queues.first()) };
@@ -54,7 +58,7 @@ pub(crate) fn moved(view: &StageView, selection: Option<Subject>, arrow: Arrow) 
 }
 
 /// Returns the queue index of a selection and, for a message, its slot index.
-fn place(view: &StageView, selection: Option<Subject>) -> Option<(usize, Option<usize>)> {
+fn place(view: &DiagramView, selection: Option<Subject>) -> Option<(usize, Option<usize>)> {
     view.queues.iter().enumerate().find_map(|(i, row)| match selection? {
         Subject::Queue(queue) | Subject::Lock(queue) => (row.queue == queue).then_some((i, None)),
         Subject::Message(msg) => {
@@ -68,12 +72,12 @@ fn place(view: &StageView, selection: Option<Subject>) -> Option<(usize, Option<
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use lockstep_sim::session::Session;
+    use lockstep_view::diagram::{project, Options};
     use lockstep_view::history::History;
-    use lockstep_view::stage::{project, Options};
 
     use super::*;
 
-    fn view() -> StageView {
+    fn view() -> DiagramView {
         let text = "\
 topic orders FIFO 2 queues
 group billing reads orders orderly, handles in 10s

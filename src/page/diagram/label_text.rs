@@ -1,14 +1,14 @@
-//! Texts of the stage.
+//! Texts of the diagram.
 
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::pop::ActKind;
-use lockstep_view::stage::{ConsumerKind, GroupView, HoldState, QueueView, StallCause};
+use lockstep_view::diagram::{ConsumerKind, GroupView, HoldState, QueueView, StallCause};
 
 use crate::i18n::Locale;
 
 crate::i18n::catalogue! {
-    /// Texts of the stage.
-    StageText;
+    /// Texts of the diagram.
+    LabelText;
     plain {
         arrows = "Diagram: use the up and down arrow keys to select a queue, left and right to select a message", "拓扑图：按上下方向键选择队列，按左右方向键选择消息";
         as_list = "Diagram in list form", "拓扑图的列表视图";
@@ -115,7 +115,7 @@ crate::i18n::catalogue! {
     }
 }
 
-impl StageText {
+impl LabelText {
     /// Returns the heading for a consumer group: its name and consumption mode.
     pub(crate) fn group(self, group: &GroupView) -> String {
         format!("{}, {}", group.name, self.group_kind(group))

@@ -4,7 +4,7 @@
 use super::geometry::Rect;
 use super::layout::width;
 use super::text::DiagramText;
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
 use crate::state::message::{Commits, MessageState};
@@ -66,7 +66,7 @@ pub(crate) enum Sign {
 fn entry(state: MessageState, locale: Locale) -> (Look, [&'static str; 2]) {
     use MessageState as State;
 
-    let stage = StageText(locale);
+    let diagram = LabelText(locale);
     let scene = SceneText(locale);
     let text = DiagramText(locale);
     let reason = |sign| Some(Mark::Reason(sign));
@@ -74,30 +74,32 @@ fn entry(state: MessageState, locale: Locale) -> (Look, [&'static str; 2]) {
 
     let (class, body, mark, word) = match state {
         State::Initialized => {
-            ("is-initialised", Body::Outlined, reason(Sign::Send), stage.initialised())
+            ("is-initialised", Body::Outlined, reason(Sign::Send), diagram.initialised())
         }
-        State::Scheduled => ("is-scheduled", Body::Rounded, reason(Sign::Clock), stage.scheduled()),
+        State::Scheduled => {
+            ("is-scheduled", Body::Rounded, reason(Sign::Clock), diagram.scheduled())
+        }
         State::Uncommitted => {
             ("is-uncommitted", Body::Rounded, reason(Sign::Hourglass), text.half_message())
         }
-        State::Ready => ("is-ready", Body::Outlined, None, stage.ready()),
+        State::Ready => ("is-ready", Body::Outlined, None, diagram.ready()),
         State::Held => ("is-held", Body::Outlined, None, scene.queued()),
-        State::Blocked => ("is-blocked", Body::Striped, reason(Sign::Pause), stage.blocked()),
+        State::Blocked => ("is-blocked", Body::Striped, reason(Sign::Pause), diagram.blocked()),
         State::WaitingForRetry(count) => {
             let mark = (count > 0).then_some(Mark::Failures(count));
-            ("is-retry", Body::Ringed, mark, stage.waiting_for_retry())
+            ("is-retry", Body::Ringed, mark, diagram.waiting_for_retry())
         }
         State::Cached => ("is-away", Body::Dashed, None, text.cached()),
-        State::HandedOn => ("is-away", Body::Dashed, None, stage.in_flight()),
+        State::HandedOn => ("is-away", Body::Dashed, None, diagram.in_flight()),
         State::Invisible { .. } => {
-            ("is-invisible", Body::Dashed, reason(Sign::Clock), stage.invisible())
+            ("is-invisible", Body::Dashed, reason(Sign::Clock), diagram.invisible())
         }
         State::Processing { again, .. } => {
             let mark = reason(Sign::Copy).filter(|_| again);
             ("is-in-flight", Body::Solid, mark, text.being_processed())
         }
         State::Stored(commits) => ("is-stored", Body::Thin(commits), None, text.stored()),
-        State::Acknowledged => ("is-acknowledged", Body::Tinted, None, stage.acknowledged()),
+        State::Acknowledged => ("is-acknowledged", Body::Tinted, None, diagram.acknowledged()),
         State::Ignored => ("is-ignored", Body::Dotted, reason(Sign::Copy), scene.ignored()),
         State::Unacknowledged => {
             ("is-unacknowledged", Body::Tinted, reason(Sign::Hourglass), text.not_acknowledged())
@@ -112,10 +114,12 @@ fn entry(state: MessageState, locale: Locale) -> (Look, [&'static str; 2]) {
             ("is-badly-timed", Body::Edged, Some(Mark::Seconds(seconds)), text.badly_timed())
         }
         State::Failed => ("is-failed", Body::Grey, harm(Sign::Exclamation), scene.slot_retry()),
-        State::DeadLetter => ("is-dead", Body::Struck, harm(Sign::Cross), stage.dead_letter()),
+        State::DeadLetter => ("is-dead", Body::Struck, harm(Sign::Cross), diagram.dead_letter()),
         State::Lost => ("is-lost", Body::Dotted, harm(Sign::Send), text.dropped()),
         State::Discarded => ("is-passed", Body::Dotted, harm(Sign::Cross), text.discarded()),
-        State::Skipped => ("is-passed", Body::Dotted, harm(Sign::Exclamation), stage.passed_over()),
+        State::Skipped => {
+            ("is-passed", Body::Dotted, harm(Sign::Exclamation), diagram.passed_over())
+        }
     };
 
     let abbreviation = match body {

@@ -5,7 +5,7 @@ use lockstep_sim::nodes::proxy::validate;
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_view::lifecycle::State;
 
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::diagram::lifecycle_text::LifecycleText;
 use crate::i18n::{catalogue, span, Locale};
 
@@ -147,18 +147,18 @@ impl DiagramText {
 
 /// Returns the name of a lifecycle state.
 pub(crate) fn state_name(state: State, is_transactional: bool, locale: Locale) -> &'static str {
-    let (stage, own) = (StageText(locale), LifecycleText(locale));
+    let (diagram, own) = (LabelText(locale), LifecycleText(locale));
     match state {
         // No timer releases a half message.
         State::Scheduled if is_transactional => DiagramText(locale).half_message(),
-        State::Initialized => stage.initialised(),
-        State::Scheduled => stage.scheduled(),
-        State::Ready => stage.ready(),
-        State::Blocked => stage.blocked(),
-        State::InFlight => stage.in_flight(),
-        State::WaitingForRetry => stage.waiting_for_retry(),
-        State::Acknowledged => stage.acknowledged(),
-        State::DeadLetter => stage.dead_letter(),
+        State::Initialized => diagram.initialised(),
+        State::Scheduled => diagram.scheduled(),
+        State::Ready => diagram.ready(),
+        State::Blocked => diagram.blocked(),
+        State::InFlight => diagram.in_flight(),
+        State::WaitingForRetry => diagram.waiting_for_retry(),
+        State::Acknowledged => diagram.acknowledged(),
+        State::DeadLetter => diagram.dead_letter(),
         State::Skipped => own.skipped(),
         State::Deleted => own.deleted(),
         _ => own.discarded(),

@@ -55,8 +55,8 @@ struct Shared {
     waker: RefCell<Option<Box<dyn Fn()>>>,
     last: Cell<Option<Instant>>,
     rings_ms: Cell<f64>,
-    /// Virtual time of the stage while it is behind the clock.
-    stage_ms: Cell<Option<Ms>>,
+    /// Virtual time of the diagram while it is behind the clock.
+    diagram_ms: Cell<Option<Ms>>,
     /// The virtual time that countdowns show, in tenths of a second.
     tenth: Cell<Ms>,
 }
@@ -83,9 +83,9 @@ impl Drop for Handle {
 }
 
 impl Painter {
-    /// Sets the virtual time that countdowns on the stage show; None follows the clock.
-    pub(crate) fn set_stage_ms(&self, stage_ms: Option<Ms>) {
-        self.shared.stage_ms.set(stage_ms);
+    /// Sets the virtual time that countdowns on the diagram show; None follows the clock.
+    pub(crate) fn set_diagram_ms(&self, diagram_ms: Option<Ms>) {
+        self.shared.diagram_ms.set(diagram_ms);
     }
 
     /// Registers a callback that runs once per animation frame and after each page render.
@@ -158,8 +158,8 @@ impl Painter {
                 Cadence::Tenth => figures,
             };
             if is_due {
-                let stage_ms = self.shared.stage_ms.get().filter(|_| timer.is_on_stage);
-                timer.paint(stage_ms.map_or(at.now_ms, |ms| ms as f64));
+                let diagram_ms = self.shared.diagram_ms.get().filter(|_| timer.is_in_diagram);
+                timer.paint(diagram_ms.map_or(at.now_ms, |ms| ms as f64));
             }
         }
     }
@@ -290,7 +290,7 @@ enum Cadence {
 struct Timer {
     cadence: Cadence,
     element: Element,
-    is_on_stage: bool,
+    is_in_diagram: bool,
     /// The element's text node. It is reused, because a new node would need a full layout.
     text: Option<Node>,
     value: String,
@@ -348,12 +348,12 @@ fn collect(before: Vec<Timer>) -> Vec<Timer> {
             // Setting a property on an element cannot fail.
             let _ = js_sys::Reflect::set(&element, &name, &place.into());
         }
-        let is_on_stage = match &known {
-            Some(timer) => timer.is_on_stage,
+        let is_in_diagram = match &known {
+            Some(timer) => timer.is_in_diagram,
             None => matches!(element.closest(".stage-canvas"), Ok(Some(_))),
         };
         let (text, last) = known.map(|timer| (timer.text, timer.last)).unwrap_or_default();
-        list.push(Timer { cadence, element, is_on_stage, text, value, last });
+        list.push(Timer { cadence, element, is_in_diagram, text, value, last });
     }
     list
 }
@@ -367,7 +367,7 @@ pub(crate) fn paint_still(root: &Element, now_ms: Ms) {
             return;
         }
         if let Some(cadence) = Timed::of(&value).map(Timed::cadence) {
-            Timer { cadence, element, is_on_stage: true, text: None, value, last: String::new() }
+            Timer { cadence, element, is_in_diagram: true, text: None, value, last: String::new() }
                 .paint(now_ms as f64);
         }
     }

@@ -7,7 +7,7 @@ use super::{Pacing, Player};
 use crate::state::trail::Pace;
 
 impl Player {
-    /// Advances the animation by one frame. Returns true if the stage has to be rendered at once.
+    /// Advances the animation by one frame. Returns true if the diagram has to be rendered at once.
     pub(crate) fn animate_frame(&mut self, real_ms: f64) -> bool {
         let last_ms = std::mem::replace(&mut self.timing.last_real_ms, real_ms);
         let passed_ms = (real_ms - last_ms).max(0.0);
@@ -71,9 +71,9 @@ impl Player {
                 .any(|run| run.read().trail().is_active() || !run.read().recent().is_empty())
     }
 
-    /// Returns the virtual time that the stage shows, if it is behind the clock.
-    pub(crate) fn stage_ms(&self) -> Option<Ms> {
-        self.owners().filter_map(|run| run.read().stage_ms()).min()
+    /// Returns the virtual time that the diagram shows, if it is behind the clock.
+    pub(crate) fn diagram_ms(&self) -> Option<Ms> {
+        self.owners().filter_map(|run| run.read().diagram_ms()).min()
     }
 
     /// Returns the time that captions describe: the last one whose events are all drawn.
@@ -84,7 +84,7 @@ impl Player {
 
         let now_ms = self.shown_ms() as Ms;
         // A step within one millisecond does not take back that millisecond's caption.
-        self.stage_ms().map_or(now_ms, |ms| (ms - 1).max(self.timing.drawn_ms).min(now_ms))
+        self.diagram_ms().map_or(now_ms, |ms| (ms - 1).max(self.timing.drawn_ms).min(now_ms))
     }
 
     /// Records that the caption has been rendered.
@@ -95,7 +95,7 @@ impl Player {
     /// Returns the time that the clock displays: the picture's, unless the clock runs on its own.
     pub(crate) fn displayed_ms(&self) -> f64 {
         let runs_freely = self.clock.playing() && self.pacing() != Pacing::Guided;
-        self.stage_ms().filter(|_| !runs_freely).map_or(self.shown_ms(), |ms| ms as f64)
+        self.diagram_ms().filter(|_| !runs_freely).map_or(self.shown_ms(), |ms| ms as f64)
     }
 
     /// Prepares a run's derived data for rendering.

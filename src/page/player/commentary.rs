@@ -175,7 +175,7 @@ impl Commentary {
             return false;
         }
 
-        let can_wait = player.stage_ms().is_some() && player.speed() <= 1.0;
+        let can_wait = player.diagram_ms().is_some() && player.speed() <= 1.0;
         let interval_ms = if can_wait { TRAVELLING_REPORT_MS } else { REPORT_MS };
         let is_outdated = !player.is_playing() || real_ms - last.real_ms >= interval_ms;
         last.at_ms != now.at_ms && is_outdated

@@ -140,7 +140,7 @@ impl Exercise {
 
         let is_whole = self.attempt.whole.is_some();
         let is_at_rest =
-            !player.is_playing() && !player.is_seeking() && player.stage_ms().is_none();
+            !player.is_playing() && !player.is_seeking() && player.diagram_ms().is_none();
         if !is_whole && !is_at_rest && !player.is_playground() {
             return Some(self.state(Verdict::Open, OrderMarks::default()));
         }

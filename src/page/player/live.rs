@@ -86,7 +86,7 @@ impl Player {
             && self.passage.as_ref().is_some_and(|playing| playing.end == End::Destination)
     }
 
-    /// Advances the playground's passage by one frame, or starts the next. Returns true if the stage has
+    /// Advances the playground's passage by one frame, or starts the next. Returns true if the diagram has
     /// to be rendered.
     pub(super) fn animate_live(&mut self, passed_ms: f64) -> bool {
         if self.pacing() != Pacing::Live {

@@ -144,7 +144,7 @@ impl Player {
         self.show_passage();
     }
 
-    /// Moves the session and the picture to the playhead. Returns true if the stage has to be rendered.
+    /// Moves the session and the picture to the playhead. Returns true if the diagram has to be rendered.
     pub(super) fn show_passage(&mut self) -> bool {
         let Some(Playing { playhead, .. }) = &self.passage else { return false };
         let mut run = self.core.write();

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Differences, Side};
-use lockstep_view::stage::StageView;
+use lockstep_view::diagram::DiagramView;
 
 use super::actions::{ActionMenu, LastAction};
 use super::comparison::ComparisonFrame;
@@ -41,7 +41,7 @@ pub(crate) struct Frame {
     pub tab: Tab,
     /// Whether the panel is open, in layouts where it is a drawer or a bottom sheet.
     pub panel_open: bool,
-    /// Whether the bottom sheet on a phone covers the stage.
+    /// Whether the bottom sheet on a phone covers the diagram.
     pub panel_full: bool,
     /// The selected entity, if it exists at the current time.
     pub selection: Option<Subject>,
@@ -71,9 +71,9 @@ pub(crate) struct Frame {
     pub asked: Option<usize>,
     /// Time of the next unanswered question, in ms. Later lesson content stays hidden.
     pub open_ms: Option<Ms>,
-    /// View model of the stage.
-    pub stage: Rc<StageView>,
-    /// Width and height of the stage in CSS pixels.
+    /// View model of the diagram.
+    pub diagram: Rc<DiagramView>,
+    /// Width and height of the diagram in CSS pixels.
     pub size: (u32, u32),
     /// The live run, for data too large to copy, such as the log and the timeline.
     pub core: RunHandle,
@@ -191,8 +191,8 @@ impl Frame {
     /// Returns the two messages of the shown consumer group's last order violation, if it is
     /// recent.
     pub(crate) fn broken_pair(&self) -> [Option<MsgId>; 2] {
-        let shown = self.stage.group.as_ref().map(|group| group.index);
-        // The stage may still be on its way to a violation.
+        let shown = self.diagram.group.as_ref().map(|group| group.index);
+        // The diagram may still be on its way to a violation.
         let shown_event = self.core.read().shown_world().event();
         let reached = self.violations.iter().rev().skip_while(|v| v.event > shown_event);
         let mut recent = reached.take_while(|v| self.now_ms - v.at_ms < MARKED_MS);

@@ -3,7 +3,7 @@
 use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
-use lockstep_view::stage::{SlotState, TokenState};
+use lockstep_view::diagram::{SlotState, TokenState};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MessageState {

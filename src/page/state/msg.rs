@@ -111,7 +111,7 @@ pub(crate) enum Msg {
     Hands(Option<ActionMenu>),
     /// Dismisses the note about the last manual action.
     Forget,
-    /// Shows or hides the stage legend.
+    /// Shows or hides the diagram legend.
     ToggleLegend,
     /// Zooms the timeline to an entity's time span.
     Zoom(Subject),
@@ -145,11 +145,11 @@ pub(crate) enum Msg {
     Present(bool),
     /// Opens or closes the keyboard help.
     ToggleHelp,
-    /// Shows the consumer group with this index on the stage.
+    /// Shows the consumer group with this index on the diagram.
     ChooseGroup(usize),
     /// Shows this topic's queues instead of those of the group's topic.
     ChooseTopic(TopicId),
-    /// The stage changed its size, in CSS pixels.
+    /// The diagram changed its size, in CSS pixels.
     Resized(u32, u32),
     /// An animation frame, at this real time in ms.
     Tick(f64),
@@ -164,7 +164,7 @@ impl Msg {
         }
     }
 
-    /// Whether this only steps or seeks, so that the rest of the page may render after the stage.
+    /// Whether this only steps or seeks, so that the rest of the page may render after the diagram.
     pub(crate) fn walks(&self) -> bool {
         matches!(
             self,

@@ -1,28 +1,28 @@
-//! Render throttling during playback. The stage renders about 20 times per second; the rest of the
+//! Render throttling during playback. The diagram renders about 20 times per second; the rest of the
 //! page renders less often and in other animation frames. Positions, rings and clocks are painted
 //! in every frame, independently of rendering.
 //!
-//! User input renders immediately. A forward step or jump renders the stage first and the rest a
-//! frame later, so that long lists do not delay the stage.
+//! User input renders immediately. A forward step or jump renders the diagram first and the rest a
+//! frame later, so that long lists do not delay the diagram.
 
-/// Minimum real time between stage renders: every third frame at 60 fps.
-const STAGE_MS: f64 = 45.0;
+/// Minimum real time between diagram renders: every third frame at 60 fps.
+const DIAGRAM_MS: f64 = 45.0;
 
-/// Minimum number of animation frames between stage renders. At low frame rates this reserves a
+/// Minimum number of animation frames between diagram renders. At low frame rates this reserves a
 /// share of the frames for animation.
 const BETWEEN: u8 = 2;
 
-/// The same limits for a stage without moving tokens, where only bars grow: every sixth frame.
+/// The same limits for a diagram without moving tokens, where only bars grow: every sixth frame.
 const STEADY_MS: f64 = 95.0;
 const BETWEEN_STEADY: u8 = 5;
 
-/// Real time after which the stage renders regardless of the frame count.
-const STAGE_DEADLINE_MS: f64 = 150.0;
+/// Real time after which the diagram renders regardless of the frame count.
+const DIAGRAM_DEADLINE_MS: f64 = 150.0;
 
 /// Minimum real time between renders of the rest of the page.
 const REST_MS: f64 = 150.0;
 
-/// Minimum number of frames between them while tokens travel or the stage has many queues. At 60 fps
+/// Minimum number of frames between them while tokens travel or the diagram has many queues. At 60 fps
 /// this is within [`REST_MS`]; at low frame rates it leaves most frames to the motion.
 const REST_FRAMES: u8 = 8;
 
@@ -31,9 +31,9 @@ const REST_FRAMES: u8 = 8;
 pub(crate) enum RenderScope {
     /// Paint animations without rendering.
     Paint,
-    /// Render the stage.
-    Stage,
-    /// Render everything except the stage, using the stage's frame.
+    /// Render the diagram.
+    Diagram,
+    /// Render everything except the diagram, using the diagram's frame.
     Calm,
     /// Render everything.
     All,
@@ -42,30 +42,30 @@ pub(crate) enum RenderScope {
 /// Scheduler that assigns rendering work to animation frames.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RenderSchedule {
-    stage_ms: f64,
+    diagram_ms: f64,
     rest_ms: f64,
-    /// Frames since the last stage render.
+    /// Frames since the last diagram render.
     between: u8,
     /// Frames since the last render of the rest of the page.
     since_rest: u8,
-    /// Whether the stage has no moving tokens.
+    /// Whether the diagram has no moving tokens.
     steady: bool,
-    /// Whether tokens are travelling, so that the rest of the stage does not change.
+    /// Whether tokens are travelling, so that the rest of the diagram does not change.
     travelling: bool,
-    /// Whether the next frame is reserved for displaying a step's stage render.
+    /// Whether the next frame is reserved for displaying a step's diagram render.
     held: bool,
-    /// Start of the current series of steps during which only the stage was rendered.
+    /// Start of the current series of steps during which only the diagram was rendered.
     only_pictures_ms: Option<f64>,
-    /// Whether events have run that the stage does not show yet.
+    /// Whether events have run that the diagram does not show yet.
     late: bool,
-    /// Whether the rest of the page lags behind the stage.
+    /// Whether the rest of the page lags behind the diagram.
     behind: bool,
 }
 
 impl Default for RenderSchedule {
     fn default() -> Self {
         Self {
-            stage_ms: f64::MIN,
+            diagram_ms: f64::MIN,
             rest_ms: f64::MIN,
             between: BETWEEN,
             since_rest: REST_FRAMES,
@@ -90,8 +90,8 @@ impl RenderSchedule {
                 return RenderScope::Paint;
             }
         }
-        if self.late && !self.travelling && self.stage_is_due(real_ms) {
-            return RenderScope::Stage;
+        if self.late && !self.travelling && self.diagram_is_due(real_ms) {
+            return RenderScope::Diagram;
         }
         self.between = self.between.saturating_add(1);
         self.since_rest = self.since_rest.saturating_add(1);
@@ -102,55 +102,55 @@ impl RenderSchedule {
         RenderScope::Paint
     }
 
-    fn stage_is_due(&self, real_ms: f64) -> bool {
-        let passed_ms = real_ms - self.stage_ms;
+    fn diagram_is_due(&self, real_ms: f64) -> bool {
+        let passed_ms = real_ms - self.diagram_ms;
         let (least_ms, between) = match self.steady {
             true => (STEADY_MS, BETWEEN_STEADY),
-            false => (STAGE_MS, BETWEEN),
+            false => (DIAGRAM_MS, BETWEEN),
         };
         let is_paced = passed_ms >= least_ms && self.between >= between;
-        is_paced || passed_ms >= STAGE_DEADLINE_MS
+        is_paced || passed_ms >= DIAGRAM_DEADLINE_MS
     }
 
-    /// Records a stage render.
+    /// Records a diagram render.
     pub(crate) fn drawn(&mut self, real_ms: f64) {
-        self.stage_ms = real_ms;
+        self.diagram_ms = real_ms;
         self.between = 0;
         self.late = false;
         self.behind = true;
     }
 
-    /// Sets whether the stage has no moving tokens and can render less often.
+    /// Sets whether the diagram has no moving tokens and can render less often.
     pub(crate) fn keep_steady(&mut self, steady: bool) {
         self.steady = steady;
     }
 
-    /// Sets whether tokens are travelling. The stage shows the state that they have left until
+    /// Sets whether tokens are travelling. The diagram shows the state that they have left until
     /// they arrive, so new events do not render it.
     pub(crate) fn set_travelling(&mut self, travelling: bool) {
         self.travelling = travelling;
     }
 
-    /// Schedules the rest of the page right after a step: the next frame displays the stage, and
+    /// Schedules the rest of the page right after a step: the next frame displays the diagram, and
     /// the one after it renders the rest.
     pub(crate) fn hurry(&mut self) {
         (self.rest_ms, self.since_rest) = (f64::MIN, REST_FRAMES);
         self.held = true;
     }
 
-    /// Schedules the rest of the page for the next frame that does not render the stage.
+    /// Schedules the rest of the page for the next frame that does not render the diagram.
     pub(crate) fn request_rest(&mut self) {
         self.rest_ms = f64::MIN;
         self.since_rest = REST_FRAMES;
         self.behind = true;
     }
 
-    /// Whether the rest of the page lags behind the stage.
+    /// Whether the rest of the page lags behind the diagram.
     pub(crate) fn is_behind(&self) -> bool {
         self.behind
     }
 
-    /// Records that the rest of the page has caught up with the stage.
+    /// Records that the rest of the page has caught up with the diagram.
     pub(crate) fn caught_up(&mut self, real_ms: f64) {
         (self.rest_ms, self.since_rest) = (real_ms, 0);
         self.only_pictures_ms = None;
@@ -172,7 +172,7 @@ mod tests {
             let real_ms = f64::from(frame) * 1_000.0 / per_second;
             let turn = schedule.turn(real_ms, true);
             match turn {
-                RenderScope::Stage => schedule.drawn(real_ms),
+                RenderScope::Diagram => schedule.drawn(real_ms),
                 RenderScope::Calm => schedule.caught_up(real_ms),
                 _ => {}
             }
@@ -185,34 +185,34 @@ mod tests {
     fn most_frames_only_paint_and_none_renders_twice() {
         let turns = turns(600, 60.0);
         let count = |wanted| turns.iter().filter(|turn| **turn == wanted).count();
-        assert_eq!(count(RenderScope::Stage), 200);
+        assert_eq!(count(RenderScope::Diagram), 200);
         assert!((45..=67).contains(&count(RenderScope::Calm)), "{}", count(RenderScope::Calm));
         assert!(count(RenderScope::Paint) > 300);
     }
 
     #[test]
-    fn a_steady_stage_renders_half_as_often() {
+    fn a_steady_diagram_renders_half_as_often() {
         let mut schedule = RenderSchedule::default();
         schedule.keep_steady(true);
         let turns = turns_of(schedule, 600, 60.0);
         let count = |wanted| turns.iter().filter(|turn| **turn == wanted).count();
-        assert_eq!(count(RenderScope::Stage), 100);
+        assert_eq!(count(RenderScope::Diagram), 100);
         assert!((45..=67).contains(&count(RenderScope::Calm)), "{}", count(RenderScope::Calm));
-        // At low frame rates a steady stage has the same deadline as any other.
+        // At low frame rates a steady diagram has the same deadline as any other.
         let mut schedule = RenderSchedule::default();
         schedule.keep_steady(true);
         let of_slow = turns_of(schedule, 60, 6.0);
-        assert!(of_slow.iter().all(|turn| *turn == RenderScope::Stage));
+        assert!(of_slow.iter().all(|turn| *turn == RenderScope::Diagram));
     }
 
     #[test]
-    fn events_do_not_render_the_stage_while_tokens_travel() {
+    fn events_do_not_render_the_diagram_while_tokens_travel() {
         let mut schedule = RenderSchedule::default();
         schedule.set_travelling(true);
-        assert!(!turns_of(schedule, 60, 6.0).contains(&RenderScope::Stage));
+        assert!(!turns_of(schedule, 60, 6.0).contains(&RenderScope::Diagram));
         assert_eq!(schedule.turn(0.0, true), RenderScope::Paint);
         schedule.set_travelling(false);
-        assert_eq!(schedule.turn(16.0, false), RenderScope::Stage);
+        assert_eq!(schedule.turn(16.0, false), RenderScope::Diagram);
     }
 
     #[test]
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn new_text_renders_at_once_without_the_stage() {
+    fn new_text_renders_at_once_without_the_diagram() {
         let mut schedule = RenderSchedule::default();
         schedule.set_travelling(true);
         schedule.caught_up(0.0);
@@ -247,14 +247,14 @@ mod tests {
         let of_slow = turns(300, 20.0);
         let count =
             |turns: &[RenderScope], wanted| turns.iter().filter(|turn| **turn == wanted).count();
-        assert_eq!(count(&of_slow, RenderScope::Stage), 100);
+        assert_eq!(count(&of_slow, RenderScope::Diagram), 100);
         assert!(count(&of_slow, RenderScope::Paint) >= 100, "{of_slow:?}");
-        // Below seven frames per second, every frame renders the stage.
-        assert_eq!(count(&turns(60, 6.0), RenderScope::Stage), 60);
+        // Below seven frames per second, every frame renders the diagram.
+        assert_eq!(count(&turns(60, 6.0), RenderScope::Diagram), 60);
     }
 
     #[test]
-    fn a_step_renders_the_stage_first_and_the_rest_a_frame_later() {
+    fn a_step_renders_the_diagram_first_and_the_rest_a_frame_later() {
         let mut schedule = RenderSchedule::default();
         schedule.drawn(0.0);
         schedule.caught_up(0.0);
@@ -291,12 +291,12 @@ mod tests {
     #[test]
     fn the_last_event_is_rendered_without_further_events() {
         let mut schedule = RenderSchedule::default();
-        assert_eq!(schedule.turn(0.0, true), RenderScope::Stage);
+        assert_eq!(schedule.turn(0.0, true), RenderScope::Diagram);
         schedule.drawn(0.0);
         assert_eq!(schedule.turn(16.0, true), RenderScope::Calm);
         schedule.caught_up(16.0);
         assert_eq!(schedule.turn(33.0, false), RenderScope::Paint);
-        assert_eq!(schedule.turn(50.0, false), RenderScope::Stage);
+        assert_eq!(schedule.turn(50.0, false), RenderScope::Diagram);
         schedule.drawn(50.0);
         assert_eq!(schedule.turn(160.0, false), RenderScope::Paint);
         assert_eq!(schedule.turn(170.0, false), RenderScope::Calm);

@@ -15,8 +15,8 @@ use lockstep_analysis::processed::{Processed, QueueStall};
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
+use lockstep_view::diagram::{DiagramView, QueueView};
 use lockstep_view::history::History;
-use lockstep_view::stage::{QueueView, StageView};
 use lockstep_view::timeline::Timeline;
 
 /// At a higher speed, a sign would outlast the state that it explains.
@@ -28,7 +28,7 @@ pub(crate) struct RunData {
     pub session: Session,
     /// View model of the timeline.
     pub timeline: Timeline,
-    /// Past events that the stage needs.
+    /// Past events that the diagram needs.
     pub history: History,
     /// The outcomes of the messages, for the Processed column.
     pub(crate) processed: Processed,
@@ -74,17 +74,17 @@ impl RunData {
         }
     }
 
-    /// Returns the lag and the ongoing stall of a queue of `stage`, in the state that the stage shows.
+    /// Returns the lag and the ongoing stall of a queue of `diagram`, in the state that the diagram shows.
     pub(crate) fn progress(
         &self,
-        stage: &StageView,
+        diagram: &DiagramView,
         queue: &QueueView,
         now_ms: Ms,
     ) -> (i64, Option<QueueStall>) {
-        let Some(group) = &stage.group else { return (queue.lag(), None) };
+        let Some(group) = &diagram.group else { return (queue.lag(), None) };
         let history =
             self.processed.queue(self.shown_world(), GroupId(group.index as u16), queue.queue);
-        (history.lag().into(), history.stall(self.stage_ms().unwrap_or(now_ms)))
+        (history.lag().into(), history.stall(self.diagram_ms().unwrap_or(now_ms)))
     }
 
     /// Returns a copy of the world advanced to `now_ms`, which is at or after the current event.
@@ -149,19 +149,19 @@ impl RunData {
         }
     }
 
-    /// Returns the stage's position in the run.
+    /// Returns the diagram's position in the run.
     pub(crate) fn trail(&self) -> &Trail {
         &self.trail
     }
 
-    /// Returns the state that the stage shows. It is behind the session while tokens travel.
+    /// Returns the state that the diagram shows. It is behind the session while tokens travel.
     pub(crate) fn shown_world(&self) -> &World {
         let of_wave = self.trail.travel().map(|travel| &travel.before);
         self.motion_world.as_ref().or(of_wave).unwrap_or(self.session.world())
     }
 
-    /// Returns the virtual time that the stage shows, unless it shows the session's present.
-    pub(crate) fn stage_ms(&self) -> Option<Ms> {
+    /// Returns the virtual time that the diagram shows, unless it shows the session's present.
+    pub(crate) fn diagram_ms(&self) -> Option<Ms> {
         match &self.playhead {
             Some(playhead) if self.motion_world.is_some() => Some(playhead.now_ms()),
             _ => Some(self.trail.travel()?.wave.at_ms),
@@ -204,12 +204,12 @@ impl RunData {
         self.trail.expect_manual_send();
     }
 
-    /// Advances the trail and the recent decisions by real time. Returns true if the stage has to be rendered.
+    /// Advances the trail and the recent decisions by real time. Returns true if the diagram has to be rendered.
     pub(crate) fn advance_trail(&mut self, passed_ms: f64) -> bool {
         self.trail.advance(&self.session, passed_ms) | self.recent.advance(passed_ms)
     }
 
-    /// Starts the decisions that the stage has reached. Returns true if there are any.
+    /// Starts the decisions that the diagram has reached. Returns true if there are any.
     pub(crate) fn follow_decisions(&mut self, speed: f64, now_ms: Ms) -> bool {
         let event = self.shown_world().event();
         let motion = self.playhead.as_ref().and_then(Playhead::motion);
@@ -218,12 +218,12 @@ impl RunData {
             self.recent = Recent::after(event);
             return false;
         }
-        let shown_ms = self.stage_ms().unwrap_or(now_ms);
+        let shown_ms = self.diagram_ms().unwrap_or(now_ms);
         let planned = self.playhead.as_ref().map_or(&[][..], |playhead| &playhead.passage.motions);
         self.recent.follow(&Run::of(&self.session, &self.ledger.borrow()), event, shown_ms, planned)
     }
 
-    /// Ends any animation, so that the stage shows the session's present.
+    /// Ends any animation, so that the diagram shows the session's present.
     pub(crate) fn end_animation(&mut self) {
         self.show_present();
         self.recent = Recent::after(self.session.event());

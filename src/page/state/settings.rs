@@ -19,7 +19,7 @@ pub(crate) struct Settings {
     pub theme: Theme,
     /// Chosen language, or the browser's.
     pub locale: Locale,
-    /// Whether the legend of the stage is shown.
+    /// Whether the legend of the diagram is shown.
     pub legend: bool,
 }
 

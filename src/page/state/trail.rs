@@ -1,8 +1,8 @@
-//! The trail: the stage's own position in the run, which follows the session wave by wave.
+//! The trail: the diagram's own position in the run, which follows the session wave by wave.
 //!
-//! The session moves at once. The stage keeps showing the state before a [`Wave`] while its tokens
+//! The session moves at once. The diagram keeps showing the state before a [`Wave`] while its tokens
 //! travel, and moves on when they have arrived, so it never shows a state too early. When there are
-//! too many legs to show one by one, the stage keeps up with the session and shows [`Flow`].
+//! too many legs to show one by one, the diagram keeps up with the session and shows [`Flow`].
 
 use std::cell::Cell;
 use std::collections::VecDeque;
@@ -35,7 +35,7 @@ pub(crate) const MAX_FRAME_MS: f64 = 40.0;
 const STEP_MS: f64 = 7_000.0;
 /// Most movements of one step that are shown one by one.
 const MAX_STEP_MOVEMENTS: usize = 260;
-/// Longest real time for which the stage is behind a clock that runs at a fixed speed. A wave that
+/// Longest real time for which the diagram is behind a clock that runs at a fixed speed. A wave that
 /// cannot arrive in this time is not shown.
 const MAX_LAG_MS: f64 = 480.0;
 /// The same for a message that the user has sent: enough for its three legs, unhurried.
@@ -72,7 +72,7 @@ pub(crate) enum Pace {
 pub(crate) struct Travel {
     /// Its legs.
     pub wave: Wave,
-    /// The state that the stage shows meanwhile.
+    /// The state that the diagram shows meanwhile.
     pub before: World,
     /// The state on arrival.
     pub after: World,
@@ -96,7 +96,7 @@ fn are_independent(first: &Wave, second: &Wave) -> bool {
     !first.legs.iter().any(conflicts)
 }
 
-/// The stage's position in one run.
+/// The diagram's position in one run.
 #[derive(Default)]
 pub(crate) struct Trail {
     /// The last event whose waves are queued.
@@ -224,7 +224,7 @@ impl Trail {
         }
     }
 
-    /// Advances by `passed_ms` of real time. Returns true if the stage has to be rendered.
+    /// Advances by `passed_ms` of real time. Returns true if the diagram has to be rendered.
     pub(crate) fn advance(&mut self, session: &Session, passed_ms: f64) -> bool {
         let flow_ended = self.flow.decay(passed_ms);
         self.real_ms += passed_ms;
@@ -290,7 +290,7 @@ impl Trail {
         self.travel = Some(Travel { wave, before, after, progress: 0.0, duration_ms, due_ms });
     }
 
-    /// Returns the wave in progress; None when the stage shows the session's present.
+    /// Returns the wave in progress; None when the diagram shows the session's present.
     pub(crate) fn travel(&self) -> Option<&Travel> {
         self.travel.as_ref()
     }

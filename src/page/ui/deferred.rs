@@ -1,4 +1,4 @@
-//! Defers low-priority rendering until after the stage has been drawn.
+//! Defers low-priority rendering until after the diagram has been drawn.
 
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;

@@ -32,12 +32,12 @@ pub(crate) fn if_nowhere(selectors: &[&str]) {
     }
 }
 
-/// Focuses the panel's content, or the stage if the panel is closed.
+/// Focuses the panel's content, or the diagram if the panel is closed.
 pub(crate) fn panel() {
     first_seen(&["#panel-body", "#stage"]);
 }
 
-/// Moves the focus to the stage if it is inside the panel, which is about to close.
+/// Moves the focus to the diagram if it is inside the panel, which is about to close.
 pub(crate) fn leave_panel() {
     let active = document().and_then(|document| document.active_element());
     if active.is_some_and(|element| matches!(element.closest(".panel"), Ok(Some(_)))) {

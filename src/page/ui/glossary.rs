@@ -154,7 +154,7 @@ fn Word(props: &WordProps) -> Html {
     }
 }
 
-/// Sets `data-term` on the root element, so that CSS highlights the matching stage elements.
+/// Sets `data-term` on the root element, so that CSS highlights the matching diagram elements.
 fn highlight_term(term: Option<&Term>) {
     let root = web_sys::window().and_then(|window| window.document()?.document_element());
     let Some(root) = root else { return };

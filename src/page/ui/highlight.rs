@@ -1,7 +1,7 @@
-//! Highlighting of stage and timeline elements (queues, locks, consumers, threads, delay levels,
+//! Highlighting of diagram and timeline elements (queues, locks, consumers, threads, delay levels,
 //! producers, rows and bands) related to the hovered or focused item.
 //!
-//! Each subject gets a generated CSS rule, so hovering does not re-render the stage.
+//! Each subject gets a generated CSS rule, so hovering does not re-render the diagram.
 
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::participants::participants;
@@ -20,7 +20,7 @@ const BAND: &str = "outline:1.5px solid var(--ink);outline-offset:-1.5px";
 
 /// Returns the CSS rules that highlight `lit`. `side` selects the run in a comparison.
 pub(crate) fn rules(lit: &[Subject], side: Option<Side>) -> String {
-    let (stage, run) = match side {
+    let (diagram, run) = match side {
         None => (".stage", ""),
         Some(Side::First) => (".pair-run[data-run=\"1\"]", ":not([data-run])"),
         Some(Side::Second) => (".pair-run[data-run=\"2\"]", "[data-run=\"2\"]"),
@@ -28,8 +28,8 @@ pub(crate) fn rules(lit: &[Subject], side: Option<Side>) -> String {
     lit.iter().map(|subject| {
         let id = subject_id(*subject);
         format!(
-            "{stage} [data-subject=\"{id}\"],.tl-name{run}[data-subject=\"{id}\"]{{{LIT}}}\
-             {stage} [data-of=\"{id}\"]{{{ROW}}}\
+            "{diagram} [data-subject=\"{id}\"],.tl-name{run}[data-subject=\"{id}\"]{{{LIT}}}\
+             {diagram} [data-of=\"{id}\"]{{{ROW}}}\
              .tl-row{run}[data-subject=\"{id}\"] .tl-band,.tl-row{run} .tl-band[data-subject=\"{id}\"]{{{BAND}}}"
         )
     }).collect()

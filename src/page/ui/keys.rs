@@ -213,9 +213,9 @@ fn card_key(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<ActionTarget> {
     let subject = match (event.key().as_str(), frame.selection) {
         _ if has_dialog(&frame) => return None,
         ("s" | "S", Some(subject @ Subject::Producer(_))) | ("f" | "F", Some(subject)) => subject,
-        ("s" | "S", _) => Subject::Producer(frame.stage.producers.first()?.id),
+        ("s" | "S", _) => Subject::Producer(frame.diagram.producers.first()?.id),
         ("f" | "F", None) => {
-            return Some(ActionTarget::Broker(frame.stage.queues.first()?.queue.broker))
+            return Some(ActionTarget::Broker(frame.diagram.queues.first()?.queue.broker))
         }
         _ => return None,
     };
@@ -294,9 +294,9 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>, is_focus_view: bool) -> Opt
         "4" => Msg::OpenTab(Tab::Log),
         "5" => Msg::OpenTab(Tab::Charts),
         "6" => Msg::OpenTab(Tab::Scenario),
-        "g" | "G" if frame.stage.groups.len() > 1 => {
-            let chosen = frame.stage.group.as_ref().map_or(0, |group| group.index);
-            Msg::ChooseGroup((chosen + 1) % frame.stage.groups.len())
+        "g" | "G" if frame.diagram.groups.len() > 1 => {
+            let chosen = frame.diagram.group.as_ref().map_or(0, |group| group.index);
+            Msg::ChooseGroup((chosen + 1) % frame.diagram.groups.len())
         }
         "l" | "L" => Msg::ToggleLegend,
         "z" | "Z" => for_focused_run(frame, Msg::Zoom(frame.focused().selection?)),

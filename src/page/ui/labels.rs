@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::MessageGroupId;
 use lockstep_sim::runtime::names::Names;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage;
+use lockstep_view::diagram;
 
 use super::token::Hue;
 use crate::state::frame::Frame;
@@ -40,20 +40,20 @@ pub(crate) fn split(word: &str) -> Option<(&str, u32)> {
 pub(crate) fn hue(names: &Names, word: &str) -> Option<Hue> {
     let (series, _) = split(word)?;
     let id: MessageGroupId = names.series(series)?;
-    Some(Hue(stage::hue(names, id)))
+    Some(Hue(diagram::hue(names, id)))
 }
 
-/// Returns the first message, queue, consumer or producer that `text` names and the stage shows.
+/// Returns the first message, queue, consumer or producer that `text` names and the diagram shows.
 pub(crate) fn subject(frame: &Frame, text: &str) -> Option<Subject> {
-    let stage = &frame.stage;
+    let diagram = &frame.diagram;
     let core = frame.core.read();
     let names = &core.session.world().shared.names;
     pieces(text).find_map(|(piece, is_label)| {
         if is_label {
-            let token = stage.tokens.iter().find(|token| &*token.name.label == piece);
+            let token = diagram.tokens.iter().find(|token| &*token.name.label == piece);
             return token.map(|token| Subject::Message(token.name.msg));
         }
-        let row = stage.queues.iter().find(|row| !row.retry && &*row.name == piece);
+        let row = diagram.queues.iter().find(|row| !row.retry && &*row.name == piece);
         let queue = row.map(|row| Subject::Queue(row.queue));
         queue
             .or_else(|| names.client(piece).map(Subject::Client))

@@ -18,7 +18,7 @@ pub(crate) fn last_sentence(frame: &Frame) -> Option<String> {
     sentence_at(frame, u32::MAX)
 }
 
-/// Describes the latest notable fact that the stage has drawn.
+/// Describes the latest notable fact that the diagram has drawn.
 pub(crate) fn drawn_sentence(frame: &Frame) -> Option<String> {
     let event = frame.core.read().shown_world().event();
     sentence_at(frame, event)
@@ -68,10 +68,10 @@ fn is_idle_retry(session: &Session, queue: MessageQueue) -> bool {
     retry && broker.is_some_and(|broker| broker.store.range(queue).1 == 0)
 }
 
-/// Describes the violation of the current event, once the stage has drawn it.
+/// Describes the violation of the current event, once the diagram has drawn it.
 pub(crate) fn violation_sentence(frame: &Frame) -> Option<String> {
     let run = frame.core.read();
-    let violation = frame.violation_now().filter(|_| run.stage_ms().is_none())?;
+    let violation = frame.violation_now().filter(|_| run.diagram_ms().is_none())?;
     let shared = &run.session.world().shared;
     let text = Shell(frame.locale);
 

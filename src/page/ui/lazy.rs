@@ -27,7 +27,7 @@ use crate::ui::lesson::{Exercise, Notes, Takeaway, Timeline};
 use crate::ui::offline_text::OfflineText;
 use crate::ui::picker::Picker;
 use crate::ui::playground::{self, Controls, ControlsProps};
-use crate::ui::presenter::{PresenterStage, SlidePicker};
+use crate::ui::presenter::{PresenterScreen, SlidePicker};
 use crate::ui::run_page::{self, Parts};
 use crate::ui::setup::RunEnd;
 use crate::ui::share::{ShareCard, Shared};
@@ -144,7 +144,7 @@ fn render_in_lesson(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Ht
         Part::Timeline => html! { <Timeline frame={frame.clone()} /> },
         Part::Overlay(overlay) => overlay.view(frame, on),
         Part::DiagramList(scene) => {
-            html! { <AccessibleList frame={frame.clone()} stage={Rc::clone(&scene.stage)} on={on.clone()} /> }
+            html! { <AccessibleList frame={frame.clone()} diagram={Rc::clone(&scene.diagram)} on={on.clone()} /> }
         }
         _ => Html::default(),
     }
@@ -175,7 +175,7 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         Part::Exercise(step) => html! { <Exercise {frame} {step} /> },
         Part::Takeaway => html! { <Takeaway {frame} /> },
         Part::Picker => html! { <Picker {frame} {on} /> },
-        Part::Presenter => html! { <PresenterStage {frame} /> },
+        Part::Presenter => html! { <PresenterScreen {frame} /> },
         Part::SlidePicker => html! { <SlidePicker locale={frame.locale} /> },
         Part::Share { key, shared } => html! { <ShareCard {key} {shared} locale={frame.locale} /> },
         Part::Verdicts => html! { <Verdicts {frame} {on} /> },

@@ -1,4 +1,4 @@
-//! Error notice over the stage, shown until it is dismissed or another scenario runs.
+//! Error notice over the diagram, shown until it is dismissed or another scenario runs.
 
 use lockstep_analysis::limits::limit_report;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::MessageGroupId;
 use lockstep_sim::base::ids::ProducerId;
-use lockstep_view::stage::hue;
+use lockstep_view::diagram::hue;
 use yew::prelude::*;
 
 use crate::state::frame::Frame;

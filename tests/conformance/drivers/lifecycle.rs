@@ -11,7 +11,7 @@ use lockstep_sim::protocol::fact::{Decision, Fact, StoredKind};
 use crate::suite::drivers::offset::store;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::stage::{Stage, TOPIC};
+use crate::suite::support::fixture::{Fixture, TOPIC};
 use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
@@ -49,7 +49,7 @@ fn instants(case: &Case, key: &str) -> Result<BTreeMap<String, Ms>, Trouble> {
 /// once.
 const SENDERS: u8 = 8;
 
-fn producer(stage: &mut Stage) {
+fn producer(fixture: &mut Fixture) {
     let create = Command::CreateProducer {
         name: "tx".to_owned(),
         topic: Some(TOPIC.to_owned()),
@@ -57,13 +57,13 @@ fn producer(stage: &mut Stage) {
         mode: SendMode::Async,
         threads: SENDERS,
     };
-    stage.at(-1_000, create);
+    fixture.at(-1_000, create);
 }
 
-fn send(stage: &mut Stage, at_ms: Ms, number: u32, script: TransactionScript) {
+fn send(fixture: &mut Fixture, at_ms: Ms, number: u32, script: TransactionScript) {
     let message = MessageSpec::new("m", number);
     let (producer, topic, thread) = ("tx".to_owned(), None, number as u8 % SENDERS);
-    stage.at(at_ms, Command::SendTransaction { producer, topic, thread, message, script });
+    fixture.at(at_ms, Command::SendTransaction { producer, topic, thread, message, script });
 }
 
 /// Final queue contents after half messages are committed or rolled back.
@@ -71,8 +71,8 @@ fn transactions(case: &Case) -> Outcome {
     case.only_if("same_queue", true)?;
     let halves = instants(case, "half")?;
     let (commits, rollbacks) = (instants(case, "commit")?, instants(case, "rollback")?);
-    let mut stage = Stage::new(release_of(case)?, 1);
-    producer(&mut stage);
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    producer(&mut fixture);
     let names: Vec<&String> = halves.keys().collect();
     for (number, name) in (0..).zip(&names) {
         let half_ms = halves[*name];
@@ -83,9 +83,9 @@ fn transactions(case: &Case) -> Outcome {
             .find_map(|(at, decision)| at.map(|at| (*at, decision)))
             .unwrap_or((half_ms, Decision::Unknown));
         let (after_ms, checks) = (end_ms - half_ms, Vec::new());
-        send(&mut stage, half_ms, number, TransactionScript { after_ms, decision, checks });
+        send(&mut fixture, half_ms, number, TransactionScript { after_ms, decision, checks });
     }
-    let mut run = stage.run();
+    let mut run = fixture.run();
     run.until(60_000)?;
     let queue = run.queue(0);
     let stored: Vec<&str> = run
@@ -114,8 +114,8 @@ fn unanswered(case: &Case) -> Outcome {
     for key in ["answered", "ended"] {
         case.only_if(key, false)?;
     }
-    let mut stage = Stage::new(release_of(case)?, 1);
-    let model = stage.model().clone();
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    let model = fixture.model().clone();
     for (key, value) in [
         ("check_interval", model.transaction_check_interval_ms),
         ("timeout", model.transaction_time_out_ms),
@@ -123,10 +123,10 @@ fn unanswered(case: &Case) -> Outcome {
     ] {
         case.must_be(key, value)?;
     }
-    producer(&mut stage);
+    producer(&mut fixture);
     let (after_ms, decision, checks) = (0, Decision::Unknown, Vec::new());
-    send(&mut stage, half_ms, 0, TransactionScript { after_ms, decision, checks });
-    let mut run = stage.run();
+    send(&mut fixture, half_ms, 0, TransactionScript { after_ms, decision, checks });
+    let mut run = fixture.run();
     run.until(half_ms + 1_000_000)?;
     let checks = run.all(|fact| matches!(fact, Fact::TransactionChecked { .. }));
     let aside = run.first(half_ms, |fact| matches!(fact, Fact::TransactionGivenUp { .. }));

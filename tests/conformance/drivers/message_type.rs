@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::pop_stage::TOPIC;
+use crate::suite::support::pop_fixture::TOPIC;
 use crate::suite::support::sender::{Sender, PRODUCER, PROXY};
 use crate::suite::Form;
 

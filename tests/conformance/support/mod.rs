@@ -2,10 +2,10 @@
 
 pub(super) mod answer;
 pub(super) mod case;
-pub(super) mod pop_stage;
+pub(super) mod fixture;
+pub(super) mod pop_fixture;
 pub(super) mod popper;
 pub(super) mod report;
 pub(super) mod run;
 pub(super) mod sender;
-pub(super) mod stage;
 pub(super) mod version;

@@ -10,8 +10,8 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::protocol::pop_packet::{Handle, InitMode, PopPacket, PopRequest};
 
 use crate::suite::support::case::Trouble;
+use crate::suite::support::fixture::{TOPIC, ZERO_MS};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{TOPIC, ZERO_MS};
 
 const ME: Party = Party::Proxy(ProxyId(0));
 const INVISIBLE_MS: Ms = 60_000;

@@ -11,7 +11,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::World;
 
 use crate::suite::support::case::Trouble;
-use crate::suite::support::stage::{TOPIC, ZERO_MS};
+use crate::suite::support::fixture::{TOPIC, ZERO_MS};
 
 /// A run.
 pub(crate) struct Run {

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::pop::{PopCommand, PopFact, ProducerSetting};
 use lockstep_sim::rules::message_type::TopicType;
 
 use crate::suite::support::case::Trouble;
-use crate::suite::support::pop_stage::{Plan, PopRun, TOPIC};
+use crate::suite::support::pop_fixture::{Plan, PopRun, TOPIC};
 
 /// The producer.
 pub(crate) const PRODUCER: &str = "p";

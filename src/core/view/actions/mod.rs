@@ -19,7 +19,7 @@ pub use send::{next_of, Delay, Draft, DraftError, Field, MAX_AT_ONCE};
 /// The entity that an action applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ActionTarget {
-    /// An entity on the stage.
+    /// An entity on the diagram.
     Subject(Subject),
     /// A broker.
     Broker(BrokerId),

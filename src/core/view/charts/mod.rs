@@ -17,7 +17,7 @@ use lockstep_sim::base::ids::{GroupId, MessageGroupId, MessageQueue, Ms};
 use lockstep_sim::world::World;
 pub use queue_time::Spent;
 
-use crate::stage::hue;
+use crate::diagram::hue;
 
 /// Maximum number of message groups in [`ChartsView::waiting`].
 pub(crate) const MAX_WAITING: usize = 12;

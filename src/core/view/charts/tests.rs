@@ -113,7 +113,7 @@ fn the_lag_is_the_lag_of_the_queue() {
         for at_ms in [3_050, 3_300, 4_000, 5_000, 7_500, 15_000, 40_000] {
             let (session, charts) = run(&text, at_ms);
             let history = crate::history::History::default();
-            let options = crate::stage::Options {
+            let options = crate::diagram::Options {
                 group: 0,
                 topic: None,
                 journal: session.journal(),
@@ -123,10 +123,10 @@ fn the_lag_is_the_lag_of_the_queue() {
                 opened: None,
                 history: &history,
             };
-            let stage = crate::stage::project(session.world(), &options);
+            let diagram = crate::diagram::project(session.world(), &options);
             let now = view(&session, &charts, at_ms);
             for lag in &now.lag {
-                let queue = stage.queues.iter().find(|queue| queue.queue == lag.queue);
+                let queue = diagram.queues.iter().find(|queue| queue.queue == lag.queue);
                 let queue = queue.expect("each queue is drawn");
                 assert_eq!(lag.now, queue.lag(), "{listener} {} at {at_ms}", lag.name);
             }

@@ -17,7 +17,7 @@ use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::runtime::shared::Shared;
 use lockstep_sim::world::World;
 
-use crate::stage::{hue, Named};
+use crate::diagram::{hue, Named};
 
 /// The strips, from top to bottom.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -35,11 +35,11 @@ pub(crate) struct ComparisonState {
     pub told: Option<Rc<SelectedViolation>>,
     /// Highlighted entities in the second run.
     pub lit: Rc<[Subject]>,
-    /// Index of the consumer group on the second stage.
+    /// Index of the consumer group on the second diagram.
     pub group: usize,
-    /// Topic on the second stage, if the user chose one.
+    /// Topic on the second diagram, if the user chose one.
     pub topic: Option<TopicId>,
-    /// Size of the second stage, in CSS pixels.
+    /// Size of the second diagram, in CSS pixels.
     pub size: (u32, u32),
     /// The run that the panel describes.
     pub focus: Side,

@@ -122,7 +122,7 @@ impl Root {
             return true;
         }
         let violation = SelectedViolation::of(&self.play.handle(side).read(), breach).map(Rc::new);
-        // Switch the stage to the violation's consumer group.
+        // Switch the diagram to the violation's consumer group.
         let group = breach.group.map(|group| group.index());
         match (side, &mut self.comparison) {
             (Side::Second, Some(comparison)) => {

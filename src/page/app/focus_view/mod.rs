@@ -161,7 +161,7 @@ impl Root {
     /// Brings the context up to date with a new frame. `has_new_step` tells whether that frame is
     /// the first to show its step. Returns whether the context has changed.
     pub(super) fn update_focus_view(&mut self, has_new_step: bool) -> bool {
-        let is_travelling = self.play.stage_ms().is_some();
+        let is_travelling = self.play.diagram_ms().is_some();
         let last = &self.focus.shared;
         let destination = self.destination();
 

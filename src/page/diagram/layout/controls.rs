@@ -129,7 +129,7 @@ impl Context<'_> {
         let metrics = picture.metrics;
         let (title, control) = match slot {
             Slot::Queues => (self.text.queues(), PlaygroundControl::Queues),
-            _ => (self.stage.consumers(), PlaygroundControl::Consumers),
+            _ => (self.labels.consumers(), PlaygroundControl::Consumers),
         };
         let stepper_w = if self.allows(control) { metrics.stepper_width() } else { 0.0 };
         (picture.subject, picture.is_dim) = (None, false);

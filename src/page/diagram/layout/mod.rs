@@ -40,7 +40,7 @@ pub(crate) use transition::Transition;
 
 use super::scene::{Cue, Scene, Status};
 use super::text::DiagramText;
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
 use crate::state::deferred::Deferred;
@@ -63,7 +63,7 @@ struct Context<'a> {
     scene: &'a Scene,
     cue: &'a Cue,
     text: SceneText,
-    stage: StageText,
+    labels: LabelText,
     diagram: DiagramText,
     /// Whether the scene has one queue and nothing else on the broker.
     is_simple: bool,
@@ -84,12 +84,12 @@ impl Picture {
     pub(crate) fn of(scene: &Scene, cue: &Cue, viewport: Viewport, locale: Locale) -> Self {
         let is_simple =
             scene.final_queues <= 1 && scene.shelves.is_empty() && cue.playground.is_none();
-        let (text, stage) = (SceneText(locale), StageText(locale));
+        let (text, labels) = (SceneText(locale), LabelText(locale));
         let context = Context {
             scene,
             cue,
             text,
-            stage,
+            labels,
             diagram: DiagramText(locale),
             is_simple,
             no_status: Status::default(),

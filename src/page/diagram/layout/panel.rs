@@ -66,7 +66,7 @@ impl Context<'_> {
     pub(super) fn with_role(&self, metrics: Metrics, role: &str, name: &str) -> String {
         let is_alone = self.scene.producers.len() <= 1 && self.scene.consumers.len() <= 1;
         if metrics.is_vertical && self.is_simple && is_alone {
-            self.stage.joined(role, name)
+            self.labels.joined(role, name)
         } else {
             name.to_owned()
         }

@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::StopKind;
 
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::diagram::text::{duration, DiagramText};
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::{catalogue, span};
@@ -133,7 +133,7 @@ impl MotionText {
             Kind::Routed | Kind::Resized(..) => self.queue(),
             Kind::Retried => self.retry(),
             Kind::Deleted => SceneText(self.0).slot_deleted(),
-            Kind::Partitioned(..) => StageText(self.0).cut_off(),
+            Kind::Partitioned(..) => LabelText(self.0).cut_off(),
             Kind::Healed(..) => self.reconnected(),
             Kind::Unanswered => self.no_response(),
             Kind::SendFailed => self.send_failed(),
@@ -149,10 +149,10 @@ impl MotionText {
             Kind::CommitIgnored => self.commit_ignored(),
             Kind::Started | Kind::BrokerStarted(_) => self.started(),
             Kind::Stopped(StopKind::Clean) => SceneText(self.0).stopped(),
-            Kind::Stopped(StopKind::Hang) => StageText(self.0).hanging(),
+            Kind::Stopped(StopKind::Hang) => LabelText(self.0).hanging(),
             Kind::Stopped(_) => DiagramText(self.0).crashed(),
             Kind::Resumed => self.resumed(),
-            Kind::BrokerStopped(_) => StageText(self.0).down(),
+            Kind::BrokerStopped(_) => LabelText(self.0).down(),
         };
         word.to_owned()
     }

@@ -2,8 +2,8 @@
 
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::world::World;
+use lockstep_view::diagram::NO_HUE;
 use lockstep_view::itinerary::{Leg, Station};
-use lockstep_view::stage::NO_HUE;
 
 use super::animation::{ring, Animation, Cause, Effect, Token};
 use crate::diagram::geometry::{Point, Rect};

@@ -6,8 +6,8 @@ use lockstep_sim::base::ids::{GroupId, MessageQueue, MsgId, Party, ProducerId};
 use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::diagram::{DiagramView, LockView, QueueView, SlotState, SlotView};
 use lockstep_view::itinerary::{Leg, Station};
-use lockstep_view::stage::{LockView, QueueView, SlotState, SlotView, StageView};
 
 use super::inside::InsideText;
 use super::{
@@ -21,12 +21,12 @@ use crate::state::message::MessageState;
 /// Returns the queues of all views.
 pub(crate) fn queues(
     source: &Source<'_>,
-    views: &[StageView],
+    views: &[DiagramView],
     unstored: &[Unstored],
 ) -> Vec<QueueRow> {
-    let topic_of = |view: &StageView| view.topic.as_ref().map(|topic| topic.name.clone());
+    let topic_of = |view: &DiagramView| view.topic.as_ref().map(|topic| topic.name.clone());
     let has_topics = views.iter().any(|view| topic_of(view) != topic_of(&views[0]));
-    let type_of = |view: &StageView| view.topic.as_ref().map(|topic| topic.kind);
+    let type_of = |view: &DiagramView| view.topic.as_ref().map(|topic| topic.kind);
     let has_types = views.iter().any(|view| type_of(view) != type_of(&views[0]));
     let mut queues: Vec<QueueRow> = Vec::new();
     for (index, view) in views.iter().enumerate() {
@@ -54,7 +54,7 @@ pub(crate) fn queues(
             }
             if let Some(group) = view.group.as_ref().filter(|_| queue_view.retry && !is_new_topic) {
                 row.title =
-                    source.stage_text().joined(&row.title, &source.display_name(&group.name));
+                    source.label_text().joined(&row.title, &source.display_name(&group.name));
             }
             queues.push(row);
         }
@@ -79,7 +79,7 @@ pub(crate) fn queues(
 /// Says at its queue that a message of the step did not get there.
 fn mark_unstored(
     source: &Source<'_>,
-    views: &[StageView],
+    views: &[DiagramView],
     all: &[Unstored],
     queues: &mut [QueueRow],
 ) {
@@ -129,7 +129,7 @@ fn mark_unstored(
 }
 
 /// Returns the queue to which the route of a message's producer leads.
-fn routed_queue(source: &Source<'_>, views: &[StageView], msg: MsgId) -> Option<MessageQueue> {
+fn routed_queue(source: &Source<'_>, views: &[DiagramView], msg: MsgId) -> Option<MessageQueue> {
     let message = source.world.shared.message(msg);
     views.iter().find_map(|view| {
         let producer = view.producers.iter().find(|producer| producer.id == message.producer)?;
@@ -142,7 +142,7 @@ fn routed_queue(source: &Source<'_>, views: &[StageView], msg: MsgId) -> Option<
 /// Names the queues' column, with their topic if they have only one.
 pub(crate) fn queue_headings(
     source: &Source<'_>,
-    views: &[StageView],
+    views: &[DiagramView],
     queues: &[QueueRow],
 ) -> Vec<Words> {
     let text = source.text();
@@ -157,15 +157,15 @@ pub(crate) fn queue_headings(
     headings(source, views, longer.collect(), plain)
 }
 
-pub(crate) fn broker_headings(source: &Source<'_>, views: &[StageView]) -> Vec<Words> {
-    headings(source, views, Vec::new(), source.stage_text().broker())
+pub(crate) fn broker_headings(source: &Source<'_>, views: &[DiagramView]) -> Vec<Words> {
+    headings(source, views, Vec::new(), source.label_text().broker())
 }
 
 /// Returns the names of a column, longest first. If several consumer groups read its queues, they
 /// say whose states it shows.
 fn headings(
     source: &Source<'_>,
-    views: &[StageView],
+    views: &[DiagramView],
     mut names: Vec<String>,
     plain: &str,
 ) -> Vec<Words> {
@@ -180,8 +180,8 @@ fn headings(
 }
 
 /// Names the consumer groups whose states the queues show beside an open node, if others read them too.
-pub(super) fn viewers(source: &Source<'_>, views: &[StageView]) -> Option<String> {
-    let is_first = |(index, view): &(usize, &StageView)| {
+pub(super) fn viewers(source: &Source<'_>, views: &[DiagramView]) -> Option<String> {
+    let is_first = |(index, view): &(usize, &DiagramView)| {
         views[..*index].iter().all(|other| other.topic != view.topic)
     };
     let shown = views.iter().enumerate().filter(is_first);
@@ -200,7 +200,7 @@ pub(super) fn viewers(source: &Source<'_>, views: &[StageView]) -> Option<String
     (!groups.is_empty()).then(|| groups.join(", "))
 }
 
-fn queue(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> QueueRow {
+fn queue(source: &Source<'_>, views: &[DiagramView], queue: MessageQueue) -> QueueRow {
     let mut readings = readers::readings(source, views, queue);
     let most_readers = readings.len();
     readers::retain_joined(source, &mut readings);
@@ -253,7 +253,7 @@ fn queue(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Queue
     let is_stalled = readers.iter().any(|reader| reader.is_stalled);
     let usual = if final_len > 0 { IN_USE } else { UNUSED };
     let has_routes = !view.ports.is_empty() && view.queues.iter().filter(|l| !l.retry).count() > 1;
-    let writes = |producer: &&lockstep_view::stage::ProducerView| {
+    let writes = |producer: &&lockstep_view::diagram::ProducerView| {
         !row.retry && (producer.portless || !has_routes && !producer.wires.is_empty())
     };
     let producers: Vec<ProducerId> = view.producers.iter().filter(writes).map(|p| p.id).collect();
@@ -267,12 +267,12 @@ fn queue(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Queue
 
     let built = QueueRow {
         queue,
-        names: vec![source.stage_text().queue(row).into()],
+        names: vec![source.label_text().queue(row).into()],
         committed: committed.map(|offset| offset.max(0) as usize),
         lag: lag(source, row, group, committed),
         holder,
         group,
-        title: source.stage_text().queue(row).to_owned(),
+        title: source.label_text().queue(row).to_owned(),
         status: match brokers_view {
             Some(_) if row.up && row.reset.is_none() && row.max > 0 => {
                 brokers_status(source, row, &readers, pull)
@@ -297,7 +297,7 @@ fn queue(source: &Source<'_>, views: &[StageView], queue: MessageQueue) -> Queue
         rank: rank.unwrap_or(if is_stalled || !row.up { TROUBLED } else { usual }),
     };
     QueueRow {
-        flag: flag::flag(source, &built, source.stage_text().limits(row).is_some()),
+        flag: flag::flag(source, &built, source.label_text().limits(row).is_some()),
         ..built
     }
 }
@@ -309,7 +309,7 @@ fn lag(
     group: Option<GroupId>,
     committed: Option<i64>,
 ) -> Status {
-    let stage = source.stage_text();
+    let diagram = source.label_text();
     let Some(group) = group else {
         return Status::new(
             Tone::Quiet,
@@ -317,7 +317,7 @@ fn lag(
         );
     };
     if let Some(offset) = queue.reset {
-        return Status::new(Tone::Alert, [stage.reset(&offset.to_string())]);
+        return Status::new(Tone::Alert, [diagram.reset(&offset.to_string())]);
     }
 
     let unprocessed = source.lag(group, queue.queue);
@@ -330,11 +330,11 @@ fn lag(
 
     let is_stalled = source.stall(Some(group), queue.queue).is_some();
     let tone = if is_stalled { Tone::Waiting } else { Tone::Quiet };
-    match stage.limits(queue) {
-        Some(note) => Status::new(tone, [stage.joined(note, &lag), note.to_owned()]),
+    match diagram.limits(queue) {
+        Some(note) => Status::new(tone, [diagram.joined(note, &lag), note.to_owned()]),
         None if uncommitted > 0 => Status::new(
             tone,
-            [stage.joined(&lag, &source.diagram_text().uncommitted(uncommitted)), lag],
+            [diagram.joined(&lag, &source.diagram_text().uncommitted(uncommitted)), lag],
         ),
         None => Status::new(tone, [lag]),
     }
@@ -388,7 +388,7 @@ fn status(
     group: Option<GroupId>,
     pull: Option<i64>,
 ) -> Status {
-    let (text, stage) = (source.text(), source.stage_text());
+    let (text, diagram) = (source.text(), source.label_text());
     let is_taken = |slot: &&SlotView| slot.state == SlotState::Away || slot.state.is_over();
     let taken =
         queue.slots.iter().filter(|slot| slot.offset >= queue.next).filter(is_taken).count();
@@ -407,11 +407,11 @@ fn status(
     let (tone, words) = match (queue.up, queue.reset, waiting) {
         (false, ..) => {
             let note = slaves::read_elsewhere(source, queue.queue);
-            let long = note.map(|note| stage.joined(stage.down(), &note));
-            return Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]));
+            let long = note.map(|note| diagram.joined(diagram.down(), &note));
+            return Status::new(Tone::Alert, long.into_iter().chain([diagram.down().to_owned()]));
         }
         (_, Some(offset), _) => {
-            return Status::new(Tone::Alert, [stage.reset(&offset.to_string())])
+            return Status::new(Tone::Alert, [diagram.reset(&offset.to_string())])
         }
         _ if owners.len() > 1 => (
             Tone::Waiting,
@@ -430,8 +430,8 @@ fn status(
         }
         _ => (Tone::Quiet, vec![text.waiting(waiting)]),
     };
-    if let Some(note) = stage.limits(queue) {
-        let joined = words.iter().map(|words| stage.joined(note, words));
+    if let Some(note) = diagram.limits(queue) {
+        let joined = words.iter().map(|words| diagram.joined(note, words));
         return Status::new(tone, joined.chain([note.to_owned()]));
     }
     if let Some(group) = group.filter(|_| source.cue.parts.offsets && queue.max > 0) {
@@ -467,7 +467,7 @@ fn invisible_time(source: &Source<'_>, queue: &QueueView) -> Option<Status> {
 
 /// Counts the messages that are not deleted.
 fn stored(source: &Source<'_>, queue: &QueueView) -> String {
-    source.stage_text().stored(&(queue.max - queue.min).to_string())
+    source.label_text().stored(&(queue.max - queue.min).to_string())
 }
 
 /// Returns the status of a queue that shows only what the broker knows.
@@ -477,7 +477,7 @@ fn brokers_status(
     readers: &[Reader],
     pull: Option<i64>,
 ) -> Status {
-    let (text, stage) = (source.text(), source.stage_text());
+    let (text, diagram) = (source.text(), source.label_text());
     let [reader] = readers else { return Status::new(Tone::Quiet, [stored(source, queue)]) };
     if source.world.shared.names.group_broadcasts(reader.group) {
         return Status::new(Tone::Quiet, offsets(source, reader.group, queue, pull));
@@ -492,7 +492,7 @@ fn brokers_status(
     };
 
     let names = source.diagram_text().committed_forms(reader.committed.map(|offset| offset as i64));
-    let noted = note.iter().flat_map(|note| names.iter().map(|name| stage.joined(name, note)));
+    let noted = note.iter().flat_map(|note| names.iter().map(|name| diagram.joined(name, note)));
     Status::new(if is_stopped { Tone::Waiting } else { Tone::Quiet }, noted.chain(names.clone()))
 }
 
@@ -503,7 +503,7 @@ fn offsets(
     queue: &QueueView,
     pull: Option<i64>,
 ) -> Vec<String> {
-    let (text, stage, next) = (source.text(), source.stage_text(), queue.next.to_string());
+    let (text, diagram, next) = (source.text(), source.label_text(), queue.next.to_string());
     if source.world.shared.names.group_broadcasts(group) {
         return vec![
             source.diagram_text().offsets_in_consumers().to_owned(),
@@ -521,14 +521,14 @@ fn offsets(
     // The lessons about offsets teach the lag as the distance to the maximum offset.
     let lag =
         text.lag(if source.cue.is_lesson { queue.lag() } else { source.lag(group, queue.queue) });
-    let stalled =
-        is_stopped(source, Some(group), queue).then(|| stage.joined(&lag, text.stalled_briefly()));
+    let stalled = is_stopped(source, Some(group), queue)
+        .then(|| diagram.joined(&lag, text.stalled_briefly()));
     let notes = match pull {
         Some(offset) => vec![text.next_pull(offset), text.next_pull_briefly(offset)],
         None if has_offset => stalled.into_iter().chain([lag]).collect(),
         None => Vec::new(),
     };
-    let joined = notes.iter().flat_map(|note| names.iter().map(|name| stage.joined(name, note)));
+    let joined = notes.iter().flat_map(|note| names.iter().map(|name| diagram.joined(name, note)));
     // Without room for both, a step about the pull keeps that.
     joined.chain(if pull.is_some() { notes.clone() } else { names.clone() }).collect()
 }

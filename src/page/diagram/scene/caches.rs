@@ -1,8 +1,8 @@
 //! The messages that 4.x consumers have pulled, but not yet started.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
+use lockstep_view::diagram::{DiagramView, QueueView, SlotState};
 use lockstep_view::itinerary::Station;
-use lockstep_view::stage::{QueueView, SlotState, StageView};
 
 use super::{Chip, Source, Task};
 use crate::state::message::MessageState;
@@ -31,7 +31,7 @@ impl Source<'_> {
 pub(super) fn caches(
     source: &Source<'_>,
     consumer: ConsumerState<'_>,
-    views: &[&StageView],
+    views: &[&DiagramView],
     tasks: &[Task],
 ) -> Vec<Cache> {
     if !consumer.is_classic() || !source.shows_cache(consumer.id) {

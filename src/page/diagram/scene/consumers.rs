@@ -5,11 +5,11 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::pop::ActKind;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::itinerary::Station;
-use lockstep_view::stage::{
-    ConsumerKind, HeldView, HoldState, HoldView, Idle, LockView, QueueView, RowState, StageView,
+use lockstep_view::diagram::{
+    ConsumerKind, DiagramView, HeldView, HoldState, HoldView, Idle, LockView, QueueView, RowState,
     TokenLocation, TokenState, TokenView,
 };
+use lockstep_view::itinerary::Station;
 
 use super::{
     by_group, caches, group_of, local_offset, receives, settings, Consumer, Link, QueueRow, Sign,
@@ -30,7 +30,7 @@ pub(super) const MIN_COUNTDOWN_MS: Ms = 200;
 /// Returns the consumers of the projected groups, including those that start later.
 pub(crate) fn consumers(
     source: &Source<'_>,
-    views: &[StageView],
+    views: &[DiagramView],
     queues: &[QueueRow],
 ) -> Vec<Consumer> {
     let world = source.furthest_world();
@@ -45,7 +45,8 @@ pub(crate) fn consumers(
                 None => by_name.push((name, vec![id])),
             }
         }
-        let views: Vec<&StageView> = views.iter().filter(|v| group_of(v) == Some(group)).collect();
+        let views: Vec<&DiagramView> =
+            views.iter().filter(|v| group_of(v) == Some(group)).collect();
         let builder = Builder { source, group, views: &views, queues };
         all.extend(by_name.into_iter().map(|(name, ids)| builder.consumer(name, ids)));
     }
@@ -67,7 +68,7 @@ pub(crate) fn consumers(
 struct Builder<'a> {
     source: &'a Source<'a>,
     group: GroupId,
-    views: &'a [&'a StageView],
+    views: &'a [&'a DiagramView],
     queues: &'a [QueueRow],
 }
 
@@ -166,15 +167,15 @@ impl Builder<'_> {
 
     fn status(&self, id: Option<ClientId>, status: Option<Liveness>) -> Status {
         let (source, view) = (self.source, self.views[0]);
-        let (text, stage) = (source.text(), source.stage_text());
+        let (text, diagram) = (source.text(), source.label_text());
         let is_partitioned = view.consumers.iter().any(|c| Some(c.id) == id && c.cut);
         let (tone, words) = match status {
             None => (Tone::Quiet, text.not_started()),
             Some(Liveness::Stopped) => (Tone::Quiet, text.stopped()),
             Some(Liveness::Crashed) => (Tone::Alert, source.diagram_text().crashed()),
-            Some(Liveness::Hung) => (Tone::Alert, stage.hanging()),
+            Some(Liveness::Hung) => (Tone::Alert, diagram.hanging()),
             Some(Liveness::Stopping) => (Tone::Waiting, text.stopping()),
-            Some(Liveness::Running) if is_partitioned => (Tone::Alert, stage.cut_off()),
+            Some(Liveness::Running) if is_partitioned => (Tone::Alert, diagram.cut_off()),
             Some(Liveness::Running) => {
                 let Some(group) = &view.group else { return Status::default() };
                 let client = view.consumers.iter().find(|c| Some(c.id) == id).map(|c| c.kind);
@@ -184,11 +185,11 @@ impl Builder<'_> {
                     }
                     Some(ConsumerKind::Simple) => "SimpleConsumer",
                     Some(ConsumerKind::Push) => "PushConsumer",
-                    _ => stage.group_kind(group),
+                    _ => diagram.group_kind(group),
                 }
                 .to_owned();
                 let name = source.display_name(&group.name);
-                let with_name = [stage.joined(&name, &kind), name];
+                let with_name = [diagram.joined(&name, &kind), name];
                 let with_name =
                     with_name.into_iter().filter(|_| view.groups.len() > 1 && source.shows_all());
                 let is_ordered_pop = group.pop && group.pop_orderly && source.cue.is_lesson;
@@ -198,7 +199,7 @@ impl Builder<'_> {
                 if let Some(member) = id.and_then(|id| settings::membership(source, id)) {
                     let mut long = Vec::new();
                     if let Some(setting) = &setting {
-                        long.extend(member.iter().map(|one| stage.joined(one, setting)));
+                        long.extend(member.iter().map(|one| diagram.joined(one, setting)));
                         long.push(setting.clone());
                     }
                     return Status::new(Tone::Quiet, long.into_iter().chain(member));
@@ -208,7 +209,7 @@ impl Builder<'_> {
                     let plain = words.len() - 1;
                     let joined: Vec<String> = words[..plain.max(1)]
                         .iter()
-                        .map(|own| stage.joined(own, &setting))
+                        .map(|own| diagram.joined(own, &setting))
                         .collect();
                     words.insert(plain, setting);
                     words.splice(..0, joined);
@@ -220,7 +221,7 @@ impl Builder<'_> {
         };
 
         let saved = id.and_then(|id| settings::saved_offset(source, id));
-        let long = saved.map(|saved| stage.joined(words, &saved));
+        let long = saved.map(|saved| diagram.joined(words, &saved));
         Status::new(tone, long.into_iter().chain([words.to_owned()]))
     }
 
@@ -243,7 +244,7 @@ impl Builder<'_> {
     }
 
     /// Returns the queues that receive messages, each with its view.
-    fn used_queues(&self) -> impl Iterator<Item = (&StageView, &QueueView)> {
+    fn used_queues(&self) -> impl Iterator<Item = (&DiagramView, &QueueView)> {
         let all = self.views.iter().flat_map(|view| view.queues.iter().map(move |l| (*view, l)));
         all.filter(|(_, queue)| queue.max > 0 || self.source.outline.depth(queue.queue) > 0)
     }
@@ -265,7 +266,7 @@ impl Builder<'_> {
         let Sign::Message(chip) = &mut task.sign else { return };
         if matches!(chip.state, MessageState::Processing { .. }) {
             chip.state = MessageState::Held;
-            task.note = Status::new(Tone::Waiting, [self.source.stage_text().hanging()]);
+            task.note = Status::new(Tone::Waiting, [self.source.label_text().hanging()]);
         }
     }
 
@@ -276,7 +277,7 @@ impl Builder<'_> {
         if let TokenState::InFlight { from_ms, until_ms, .. } = token.state {
             task.note = match until_ms - from_ms {
                 ..MIN_COUNTDOWN_MS => {
-                    Status::new(Tone::Quiet, [self.source.stage_text().handling()])
+                    Status::new(Tone::Quiet, [self.source.label_text().handling()])
                 }
                 _ => self.source.time_left(Tone::Quiet, until_ms),
             };
@@ -306,7 +307,7 @@ impl Builder<'_> {
     }
 
     fn idle(&self, title: String, sources: Vec<MessageQueue>) -> Task {
-        let note = Status::new(Tone::Quiet, [self.source.stage_text().idle_short()]);
+        let note = Status::new(Tone::Quiet, [self.source.label_text().idle_short()]);
         Task { routine_title: title.clone(), title, note, sources, ..Task::default() }
     }
 
@@ -369,8 +370,8 @@ impl Builder<'_> {
             return None;
         }
 
-        let (text, stage) = (self.source.text(), self.source.stage_text());
-        let name = stage.queue(queue_row);
+        let (text, diagram) = (self.source.text(), self.source.label_text());
+        let name = diagram.queue(queue_row);
         // Queues of different brokers and topics have the same numbers.
         let broker = &self.source.world.shared.names.brokers[queue_row.queue.broker.index()];
         let names = &self.source.world.shared.names;
@@ -387,7 +388,7 @@ impl Builder<'_> {
                 (full_name.clone(), full_name)
             }
             ..=1 => (text.serves(name), name.to_owned()),
-            _ => (stage.joined(name, broker), format!("{broker} {name}")),
+            _ => (diagram.joined(name, broker), format!("{broker} {name}")),
         };
         let is_stopping = self.source.system().consumer(id).liveness == Liveness::Stopping;
         let mut task = self.idle(title, vec![queue_row.queue]);
@@ -427,7 +428,7 @@ impl Builder<'_> {
                 let series = self.source.world.shared.label(failed.msg).series;
                 let paused = if self.source.blocks_queue() { name } else { &series };
                 (task.title, task.link) = (text.paused(paused), Link::Stopped);
-                task.short_titles = [stage.suspended(), self.source.diagram_text().waits()]
+                task.short_titles = [diagram.suspended(), self.source.diagram_text().waits()]
                     .map(String::from)
                     .into();
                 let failures = self.source.past.attempts(failed.msg).find(|one| one.client == id);
@@ -442,17 +443,17 @@ impl Builder<'_> {
             }
             Some(RowState::Relock { .. } | RowState::Idle(Idle::NoLock)) => {
                 let note =
-                    if has_lock { text.lock_not_renewed() } else { stage.waits_lock_brief() };
+                    if has_lock { text.lock_not_renewed() } else { diagram.waits_lock_brief() };
                 wait(note, Link::Stopped);
             }
             Some(RowState::Idle(idle)) => {
                 let note = match idle {
-                    Idle::NotCommitted => stage.not_committed_short(),
-                    Idle::NoThread => stage.no_thread_brief(),
-                    Idle::Leaving => stage.leaving_brief(),
-                    Idle::Paused => stage.paused(),
-                    Idle::Still => stage.still(),
-                    Idle::NothingToPull | Idle::NotPulledYet | Idle::NoLock => stage.idle_short(),
+                    Idle::NotCommitted => diagram.not_committed_short(),
+                    Idle::NoThread => diagram.no_thread_brief(),
+                    Idle::Leaving => diagram.leaving_brief(),
+                    Idle::Paused => diagram.paused(),
+                    Idle::Still => diagram.still(),
+                    Idle::NothingToPull | Idle::NotPulledYet | Idle::NoLock => diagram.idle_short(),
                 };
                 task.note = Status::new(Tone::Quiet, [note]);
                 if matches!(idle, Idle::Leaving) {
@@ -498,7 +499,7 @@ impl Builder<'_> {
 
     fn hold(&self, id: ClientId, index: usize, hold: &HoldView) -> Option<Task> {
         let source = self.source;
-        let (text, stage) = (source.text(), source.stage_text());
+        let (text, diagram) = (source.text(), source.label_text());
         // A consumer keeps the expired handle of a message that became a dead letter.
         let is_live = |held: &HeldView| {
             hold.state != HoldState::InHand
@@ -527,7 +528,7 @@ impl Builder<'_> {
         let attempt = if nth == 0 { hold.attempt } else { self.attempt(id, held) };
         let title = if attempt > 1 { text.attempt(attempt) } else { text.received().to_owned() };
         let mut task = self.idle(title, Vec::new());
-        task.note = Status::new(Tone::Quiet, [stage.doing(hold.state)]);
+        task.note = Status::new(Tone::Quiet, [diagram.doing(hold.state)]);
         self.occupy(&mut task, token, held.queue);
         match hold.state {
             // Its token has gone on to the Processed column.
@@ -553,7 +554,7 @@ impl Builder<'_> {
             HoldState::BackOff { from_ms, until_ms, .. } if nth == 0 => {
                 task.pause = Some((from_ms, until_ms));
                 (task.title, task.link) = (text.failed().to_owned(), Link::Stopped);
-                let words = [stage.in_again_before(), stage.again_after()];
+                let words = [diagram.in_again_before(), diagram.again_after()];
                 task.note = source.countdown(Tone::Waiting, words, until_ms);
             }
             HoldState::InHand => {
@@ -596,7 +597,7 @@ impl Builder<'_> {
             let (from_ms, until_ms) = (work.from_ms, work.until_ms);
             let (state, note) = match work.stopped_ms {
                 Some(stopped_ms) => {
-                    let text = source.stage_text();
+                    let text = source.label_text();
                     let percent = 100 * (stopped_ms - from_ms) / (until_ms - from_ms).max(1);
                     let words = [text.stopped_at(percent as u32), text.stopped().to_owned()];
                     (MessageState::Held, Status::new(Tone::Alert, words))
@@ -608,7 +609,7 @@ impl Builder<'_> {
             };
             let sign = Sign::Message(source.chip(&work.name, state));
             Task {
-                title: source.stage_text().thread_pool().to_owned(),
+                title: source.label_text().thread_pool().to_owned(),
                 note,
                 sign,
                 ..Task::default()

@@ -46,7 +46,7 @@ fn status(source: &Source<'_>, queue: &QueueRow, offset: usize) -> Status {
 
     if queue.status.tone == Tone::Waiting && queue.is_stalled {
         let stalled = text.stalled_briefly();
-        let joined = words.first().map(|first| source.stage_text().joined(first, stalled));
+        let joined = words.first().map(|first| source.label_text().joined(first, stalled));
         words.insert(0, joined.unwrap_or_else(|| stalled.to_owned()));
     }
     Status::new(Tone::Waiting, words)

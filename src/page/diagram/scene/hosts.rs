@@ -4,7 +4,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{BrokerId, Party, ProxyId};
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_view::actions::ActionTarget;
-use lockstep_view::stage::StageView;
+use lockstep_view::diagram::DiagramView;
 
 use super::{broker, slaves, QueueRow, Source, Status, Tone};
 use crate::diagram::text::type_name;
@@ -22,7 +22,11 @@ pub(crate) struct Host {
 }
 
 /// Returns the masters, in the order in which clients sort their queues.
-pub(super) fn brokers(source: &Source<'_>, views: &[StageView], queues: &[QueueRow]) -> Vec<Host> {
+pub(super) fn brokers(
+    source: &Source<'_>,
+    views: &[DiagramView],
+    queues: &[QueueRow],
+) -> Vec<Host> {
     let names = &source.world.shared.names;
     let mut masters: Vec<BrokerId> = names.masters().collect();
     masters.order_by_key(|id| names.brokers[id.index()].as_str());
@@ -42,7 +46,7 @@ pub(super) fn brokers(source: &Source<'_>, views: &[StageView], queues: &[QueueR
 }
 
 /// Says whether a broker has slaves, to which topic its drawn queues belong, and how full its disk is.
-fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
+fn role(source: &Source<'_>, views: &[DiagramView], id: BrokerId) -> Status {
     let text = source.diagram_text();
     let broker = source.system().broker(id);
     let mut words = Vec::new();
@@ -56,7 +60,7 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
         if source.cue.is_lesson && broker.waits_for_slaves() {
             words = vec![text.sync_master().to_owned(), "SYNC_MASTER".to_owned()];
         } else {
-            let as_master = |topic: &String| source.stage_text().joined(text.master(), topic);
+            let as_master = |topic: &String| source.label_text().joined(text.master(), topic);
             words = words.iter().map(as_master).collect();
             words.push(text.master().to_owned());
         }
@@ -66,7 +70,7 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
     let has_release = source.cue.is_lesson && source.cue.open.is_some() && source.blocks_queue();
     if let Some(longest) = words.first().filter(|_| has_release) {
         let release = source.world.shared.model.version.to_string();
-        words.insert(0, source.stage_text().joined(longest, &release));
+        words.insert(0, source.label_text().joined(longest, &release));
     }
 
     // A phone and an open consumer have no heading that says whose states the queues show.
@@ -77,7 +81,7 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
         _ => Some(all),
     });
     if let Some(view) = viewers.map(|groups| text.view_of(&groups)) {
-        words = words.iter().map(|role| source.stage_text().joined(role, &view)).collect();
+        words = words.iter().map(|role| source.label_text().joined(role, &view)).collect();
         words.push(view);
     }
 
@@ -87,21 +91,21 @@ fn role(source: &Source<'_>, views: &[StageView], id: BrokerId) -> Status {
 
     let disk = text.disk_used(broker.disk_used_percent);
     let tone = if broker.is_disk_full { Tone::Alert } else { Tone::Waiting };
-    let long = words.iter().map(|role| source.stage_text().joined(role, &disk));
+    let long = words.iter().map(|role| source.label_text().joined(role, &disk));
     Status::new(tone, long.chain([disk.clone()]))
 }
 
 fn outage(source: &Source<'_>, queues: &[QueueRow], id: BrokerId) -> Status {
-    let stage = source.stage_text();
+    let diagram = source.label_text();
     let mut own = queues.iter().filter(|queue| queue.queue.broker == id);
     let reads = own.clone().find_map(|queue| slaves::read_elsewhere(source, queue.queue));
     let failover = reads.or_else(|| slaves::offsets_elsewhere(source, own.next()?.queue));
-    let long = failover.map(|note| stage.joined(stage.down(), &note));
-    Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]))
+    let long = failover.map(|note| diagram.joined(diagram.down(), &note));
+    Status::new(Tone::Alert, long.into_iter().chain([diagram.down().to_owned()]))
 }
 
 /// Returns the proxies that the drawn clients use. Any lesson has the one of an open client.
-pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
+pub(super) fn proxies(source: &Source<'_>, views: &[DiagramView]) -> Vec<Host> {
     let system = source.system();
     let of_open_node = match source.cue.open_node(source.world) {
         Some(Party::Producer(_)) => system.producers().find_map(|producer| producer.proxy()),
@@ -112,7 +116,7 @@ pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
     }
 
     let text = source.diagram_text();
-    let stage = source.stage_text();
+    let diagram = source.label_text();
     let mut hosts = Vec::new();
     for (id, is_up) in system.proxies() {
         let name = &source.world.shared.names.proxies[id.index()];
@@ -120,13 +124,13 @@ pub(super) fn proxies(source: &Source<'_>, views: &[StageView]) -> Vec<Host> {
         let Some(view) = used.find(|view| *view.name == **name) else { continue };
 
         let status = if !is_up {
-            Status::new(Tone::Alert, [stage.down()])
+            Status::new(Tone::Alert, [diagram.down()])
         } else if let Some(status) = partition(source, Party::Proxy(id)) {
             status
         } else {
             let mut words = invisible_time(source, id);
             if view.sends && view.receives {
-                words.push(stage.joined(text.proxy_sends(), text.proxy_receives()));
+                words.push(diagram.joined(text.proxy_sends(), text.proxy_receives()));
                 words.push(text.proxy_forwards_all().to_owned());
             }
             let role = if view.receives { text.proxy_receives() } else { text.proxy_sends() };
@@ -161,7 +165,7 @@ fn invisible_time(source: &Source<'_>, proxy: ProxyId) -> Vec<String> {
     let time = format!("{} s", model.default_invisible_time_ms / 1_000);
     let renews = model.proxy_renews().then(|| text.proxy_renews(&time));
     let mut words: Vec<String> = renews.into_iter().chain([text.proxy_sets(&time)]).collect();
-    words.insert(0, source.stage_text().joined(&model.version.to_string(), &words[0]));
+    words.insert(0, source.label_text().joined(&model.version.to_string(), &words[0]));
     words
 }
 
@@ -169,5 +173,5 @@ fn invisible_time(source: &Source<'_>, proxy: ProxyId) -> Vec<String> {
 pub(super) fn partition(source: &Source<'_>, party: Party) -> Option<Status> {
     let peer = source.system().partitioned_from(party)?;
     let long = source.diagram_text().cut_from(source.world.shared.names.party_name(peer));
-    Some(Status::new(Tone::Alert, [long, source.stage_text().cut_off().to_owned()]))
+    Some(Status::new(Tone::Alert, [long, source.label_text().cut_off().to_owned()]))
 }

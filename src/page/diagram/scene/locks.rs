@@ -1,10 +1,10 @@
 //! The lock of a consumer group on a queue, or the order block of POP.
 
-use lockstep_view::stage::{LockView, QueueView, StageView};
+use lockstep_view::diagram::{DiagramView, LockView, QueueView};
 
 use super::{group_of, Lock, Source, Status, Tone, Words};
 
-pub(super) fn lock(source: &Source<'_>, view: &StageView, queue: &QueueView) -> Option<Lock> {
+pub(super) fn lock(source: &Source<'_>, view: &DiagramView, queue: &QueueView) -> Option<Lock> {
     let group = group_of(view)?;
     let lock = &queue.lock;
     let is_order_block = matches!(lock, LockView::Open | LockView::Block { .. });

@@ -1,6 +1,6 @@
 //! Projection of a state of the run onto the [`Scene`] of the focus view.
 //!
-//! It builds on the stage projection, once for each topic and consumer group.
+//! It builds on the diagram projection, once for each topic and consumer group.
 
 mod broker;
 mod caches;
@@ -39,9 +39,9 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
+use lockstep_view::diagram::{hue, Named};
 use lockstep_view::history::History;
 use lockstep_view::itinerary::Leg;
-use lockstep_view::stage::{hue, Named};
 
 pub(crate) use caches::Cache;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -64,7 +64,7 @@ use views::{by_group, group_of};
 
 use super::outline::Outline;
 use super::text::DiagramText;
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::{left, left_seconds, Locale};
 use crate::state::activity::{Past, Unstored};
@@ -127,7 +127,7 @@ impl Scene {
         let producers = producers::producers(source, &views, shows_transit);
 
         let mut scene = Self {
-            stage: Rc::default(),
+            diagram: Rc::default(),
             inside: None,
             group: views.first().and_then(group_of),
             group_name,
@@ -175,7 +175,7 @@ impl Scene {
         };
         rows::mark_unfinished(source, &groups, &mut scene.rows);
         scene.inside = states.inside(&scene);
-        scene.stage = Rc::new(views.into_iter().next().unwrap_or_default());
+        scene.diagram = Rc::new(views.into_iter().next().unwrap_or_default());
         scene
     }
 }
@@ -228,8 +228,8 @@ impl Source<'_> {
         }
     }
 
-    fn stage_text(&self) -> StageText {
-        StageText(self.locale)
+    fn label_text(&self) -> LabelText {
+        LabelText(self.locale)
     }
 
     fn lag(&self, group: GroupId, queue: MessageQueue) -> i64 {
@@ -302,7 +302,7 @@ impl Source<'_> {
     }
 
     fn time_left(&self, tone: Tone, until_ms: Ms) -> Status {
-        let text = self.stage_text();
+        let text = self.label_text();
         self.countdown(tone, [text.left_before(), text.left_after()], until_ms)
     }
 }

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, ProxyId,
     TopicId,
 };
-use lockstep_view::stage::{Named, Rule, StageView};
+use lockstep_view::diagram::{DiagramView, Named, Rule};
 
 use super::inside::Inside;
 use super::{Cache, Extent, Flag, Host, Reader, SendPath, Tab};
@@ -21,7 +21,7 @@ pub(crate) use crate::state::activity::SendState;
 pub(crate) struct Scene {
     pub now_ms: Ms,
     /// The projection of the chosen topic and consumer group, for the arrow keys and the list form.
-    pub stage: Rc<StageView>,
+    pub diagram: Rc<DiagramView>,
     /// The consumer group that the step is about.
     pub group: Option<GroupId>,
     /// Its name, unless several groups are shown together.

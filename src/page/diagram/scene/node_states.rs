@@ -1,7 +1,7 @@
 //! The queues and consumers of a scene, each from the state that it shows during a motion.
 
 use lockstep_sim::base::ids::Party;
-use lockstep_view::stage::StageView;
+use lockstep_view::diagram::DiagramView;
 
 use super::inside::Inside;
 use super::{broker, consumers, Consumer, QueueRow, Scene, Source};
@@ -10,7 +10,7 @@ use crate::state::motion::Node;
 
 pub(super) struct NodeStates<'a> {
     source: &'a Source<'a>,
-    views: &'a [StageView],
+    views: &'a [DiagramView],
     others: Vec<Other<'a>>,
 }
 
@@ -18,11 +18,11 @@ pub(super) struct NodeStates<'a> {
 struct Other<'a> {
     nodes: &'a [Node],
     source: Source<'a>,
-    views: Vec<StageView>,
+    views: Vec<DiagramView>,
 }
 
 impl<'a> NodeStates<'a> {
-    pub(super) fn of(source: &'a Source<'a>, views: &'a [StageView]) -> Self {
+    pub(super) fn of(source: &'a Source<'a>, views: &'a [DiagramView]) -> Self {
         let mut others = Vec::new();
         for (nodes, world) in source.nodes {
             let source = Source { world, past: source.past.at(world.event()), ..*source };

@@ -4,7 +4,7 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 use super::{Chip, Route, Row, Scene, ShelfKind, Status, Tone};
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::diagram::processed_text::ProcessedText;
 use crate::i18n::focus_view::SceneText;
 use crate::state::message::MessageState;
@@ -44,7 +44,7 @@ impl Scene {
             if let Some(id) = route.message_group {
                 let mut steps = self.steps(route);
                 if route.key.is_empty() {
-                    steps[0] = StageText(text.0).no_group().into();
+                    steps[0] = LabelText(text.0).no_group().into();
                 }
                 let path = Status::new(Tone::Quiet, [steps.join(" → ")]);
                 add(ActionTarget::Subject(Subject::MessageGroup(id)), route.series.clone(), &path);

@@ -5,8 +5,8 @@ use lockstep_sim::base::ids::{MsgId, Party, ProducerId};
 use lockstep_sim::protocol::command::{Command, MessageSpec};
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_view::diagram::{DiagramView, PortView, ProducerView, Rule, TokenLocation};
 use lockstep_view::itinerary::Station;
-use lockstep_view::stage::{PortView, ProducerView, Rule, StageView, TokenLocation};
 
 use super::{
     hosts, Producer, Route, SendLine, SendState, Sending, Source, Status, Target, Tone, IN_USE,
@@ -22,7 +22,7 @@ const MAX_SENDING: usize = 4;
 
 pub(crate) fn producers(
     source: &Source<'_>,
-    views: &[StageView],
+    views: &[DiagramView],
     shows_transit: bool,
 ) -> Vec<Producer> {
     let all = views.first().map_or(&[][..], |view| &view.producers);
@@ -148,13 +148,13 @@ fn status(
     threads: &[Thread<'_>],
     failed: usize,
 ) -> Status {
-    let (text, stage) = (source.text(), source.stage_text());
+    let (text, diagram) = (source.text(), source.label_text());
     let labels =
         |state| own.iter().filter(move |send| send.state == state).map(|send| &*send.label);
     if failed > 0 {
         let named: Vec<&str> = labels(SendState::Failed).take(MAX_LISTED).collect();
         let named = (named.len() == failed).then(|| text.failed_sends(&named.join(" ")));
-        let counted = stage.failed(&failed.to_string());
+        let counted = diagram.failed(&failed.to_string());
         return Status::new(Tone::Alert, named.into_iter().chain([counted]));
     }
     if let Some(label) = labels(SendState::Awaiting).next() {
@@ -170,15 +170,15 @@ fn status(
             let labels: Vec<&str> = sends.iter().map(|send| &*send.label).collect();
             text.sent_by_thread(*number, &labels.join(" "))
         };
-        words.extend(threads.iter().map(line).reduce(|all, next| stage.joined(&all, &next)));
+        words.extend(threads.iter().map(line).reduce(|all, next| diagram.joined(&all, &next)));
         words.push(text.threads(threads.len()));
     }
     if let Some(path) = path(source, view.id) {
-        words.extend([stage.joined(path, &stage.sent(&sent.to_string())), path.to_owned()]);
+        words.extend([diagram.joined(path, &diagram.sent(&sent.to_string())), path.to_owned()]);
     }
     let has_total = own.len() >= sent.max(1) && source.cue.playground.is_none();
     words.extend(has_total.then(|| text.sent_of(sent, own.len())));
-    words.extend([stage.sent(&sent.to_string()), sent.to_string()]);
+    words.extend([diagram.sent(&sent.to_string()), sent.to_string()]);
     Status::new(Tone::Quiet, words)
 }
 
@@ -195,7 +195,7 @@ fn path(source: &Source<'_>, id: ProducerId) -> Option<&'static str> {
 
 pub(crate) fn routes(
     source: &Source<'_>,
-    views: &[StageView],
+    views: &[DiagramView],
     unstored: &[Unstored],
 ) -> Vec<Route> {
     let mut routes: Vec<Route> = Vec::new();
@@ -264,7 +264,7 @@ fn has_only(world: &World, route: &Route, test: &dyn Fn(MsgId) -> bool) -> bool 
     messages.peek().is_some() && messages.all(test)
 }
 
-fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -> Route {
+fn route(source: &Source<'_>, view: &DiagramView, index: usize, port: &PortView) -> Route {
     let senders = view.producers.iter().filter(|p| p.wires.iter().any(|wire| wire.0 == index));
     let arithmetic = match (port.rule, port.index) {
         // A selector that uses the key itself as the number.
@@ -273,7 +273,7 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
         }
         (Rule::Remainder { n, .. }, Some(index)) => Some(source.text().hash(n, index)),
         (Rule::Consistent { .. }, _) => Some(source.text().proxy_hash().to_owned()),
-        (Rule::RoundRobin, _) => Some(source.stage_text().round_robin().to_owned()),
+        (Rule::RoundRobin, _) => Some(source.label_text().round_robin().to_owned()),
         _ => None,
     };
     Route {
@@ -290,10 +290,10 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
     }
 }
 
-pub(crate) fn sending(source: &Source<'_>, views: &[StageView]) -> Vec<Sending> {
+pub(crate) fn sending(source: &Source<'_>, views: &[DiagramView]) -> Vec<Sending> {
     let tokens = views.first().into_iter().flat_map(|view| &view.tokens);
     let on_wire = tokens.filter(|token| matches!(token.place, TokenLocation::Wire { .. }));
-    let with_series = |token: &lockstep_view::stage::TokenView| {
+    let with_series = |token: &lockstep_view::diagram::TokenView| {
         let mut chip = source.chip(&token.name, token.state.into());
         if source.past.is_request_lost(token.name.msg) {
             chip.state = MessageState::Lost;

@@ -6,7 +6,7 @@
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Party};
-use lockstep_view::stage::{QueueView, StageView};
+use lockstep_view::diagram::{DiagramView, QueueView};
 
 use super::{group_of, locks, Chip, Lock, Source, Status, Strip, Tone, Words};
 use crate::state::message::{Commits, MessageState};
@@ -28,16 +28,16 @@ pub(crate) struct Reader {
 }
 
 /// A queue in the projection of one consumer group.
-pub(super) type Reading<'a> = (&'a StageView, &'a QueueView);
+pub(super) type Reading<'a> = (&'a DiagramView, &'a QueueView);
 
 /// Returns the projections of a queue that can be drawn. An open node has those of one group.
 pub(super) fn readings<'a>(
     source: &Source<'_>,
-    views: &'a [StageView],
+    views: &'a [DiagramView],
     queue: MessageQueue,
 ) -> Vec<Reading<'a>> {
     let own =
-        |view: &'a StageView| Some((view, view.queues.iter().find(|row| row.queue == queue)?));
+        |view: &'a DiagramView| Some((view, view.queues.iter().find(|row| row.queue == queue)?));
     let most = if source.shows_one_group() { 1 } else { views.len() };
     views.iter().filter_map(own).take(most).collect()
 }
@@ -65,7 +65,7 @@ pub(super) fn readers(source: &Source<'_>, readings: &[Reading<'_>]) -> Vec<Read
         for Reader { name, lock, .. } in &mut all {
             if let Some(lock) = lock {
                 let owned =
-                    lock.names.last().map(|owner| source.stage_text().joined(name, &owner.text));
+                    lock.names.last().map(|owner| source.label_text().joined(name, &owner.text));
                 lock.names.splice(..0, owned.clone().map(Words::from));
                 lock.note = Status::new(Tone::Quiet, owned.into_iter().chain([name.clone()]));
             }
@@ -81,14 +81,14 @@ fn reader(source: &Source<'_>, (view, queue): Reading<'_>) -> Option<Reader> {
     let shows_lock = source.cue.parts.locks || !source.cue.is_lesson;
     let is_stalled = source.stall(Some(group), queue.queue).is_some();
 
-    let stage = source.stage_text();
+    let diagram = source.label_text();
     let mut words = vec![name.clone()];
     if source.cue.parts.offsets && !source.world.shared.names.group_broadcasts(group) {
         let forms = source.diagram_text().committed_forms(committed);
-        words = forms.iter().map(|offset| stage.joined(&name, offset)).collect();
+        words = forms.iter().map(|offset| diagram.joined(&name, offset)).collect();
     }
     if is_stalled {
-        words.insert(0, stage.joined(&words[0], source.text().stalled_briefly()));
+        words.insert(0, diagram.joined(&words[0], source.text().stalled_briefly()));
     }
 
     Some(Reader {

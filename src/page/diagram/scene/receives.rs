@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::protocol::pop::GrpcKind;
-use lockstep_view::stage::ConsumerView;
+use lockstep_view::diagram::ConsumerView;
 
 use super::{Sign, Source, Status, Task, Tone};
 use crate::i18n::span;

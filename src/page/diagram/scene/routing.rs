@@ -1,7 +1,7 @@
 //! The steps from the key of a message to its queue.
 
 use lockstep_sim::base::ids::ProducerId;
-use lockstep_view::stage::Rule;
+use lockstep_view::diagram::Rule;
 
 use super::{QueueRow, Route, Source};
 use crate::diagram::motion::MotionText;

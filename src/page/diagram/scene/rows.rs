@@ -3,10 +3,10 @@
 use lockstep_analysis::processed::{self, Entry, Mark, StallKind};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, Party};
-use lockstep_view::itinerary::{Leg, Station};
-use lockstep_view::stage::{
-    hue, Named, QueueView, SlotState, SlotView, StageView, TokenLocation, TokenView,
+use lockstep_view::diagram::{
+    hue, DiagramView, Named, QueueView, SlotState, SlotView, TokenLocation, TokenView,
 };
+use lockstep_view::itinerary::{Leg, Station};
 
 use super::gaps::{self, Absent};
 use super::{
@@ -37,7 +37,7 @@ pub(crate) fn row_limit(cue: &Cue) -> usize {
 
 pub(crate) fn rows(
     source: &Source<'_>,
-    views: &[StageView],
+    views: &[DiagramView],
     queues: &[QueueRow],
     unstored: &[Unstored],
 ) -> Vec<Row> {
@@ -143,7 +143,7 @@ fn earlier(source: &Source<'_>, row: &Row) -> Option<Earlier> {
 fn joined(source: &Source<'_>, first: &str, second: &str) -> String {
     match (first, second) {
         ("", only) | (only, "") => only.to_owned(),
-        _ => source.stage_text().joined(first, second),
+        _ => source.label_text().joined(first, second),
     }
 }
 
@@ -192,7 +192,7 @@ impl<'a> Queued<'a> {
     fn by_message_group(
         source: &Source<'_>,
         queues: &[QueueRow],
-        views: impl Iterator<Item = &'a StageView>,
+        views: impl Iterator<Item = &'a DiagramView>,
     ) -> Vec<Self> {
         let shared = &source.world.shared;
         let index = |msg| shared.names.order_of(shared.message(msg).series).index();
@@ -370,7 +370,7 @@ fn fill(
 fn reader(source: &Source<'_>, id: ClientId) -> String {
     let name = source.node_name(Party::Client(id));
     if source.system().consumer(id).is_restarted() {
-        source.stage_text().joined(&name, source.text().restarted())
+        source.label_text().joined(&name, source.text().restarted())
     } else {
         name
     }

@@ -5,7 +5,7 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::FromWhere;
 use lockstep_sim::protocol::property::Strategy;
 use lockstep_sim::runtime::names::TopicUse;
-use lockstep_view::stage::StageView;
+use lockstep_view::diagram::DiagramView;
 
 use super::inside::InsideText;
 use super::Source;
@@ -48,7 +48,7 @@ pub(super) fn notable(source: &Source<'_>, id: ClientId) -> Option<String> {
 
 /// Returns the retry limit of a consumer group, in a lesson that shows dead letters or in which some
 /// group reaches its own.
-pub(super) fn retry_limit(source: &Source<'_>, view: &StageView) -> Option<String> {
+pub(super) fn retry_limit(source: &Source<'_>, view: &DiagramView) -> Option<String> {
     let is_orderly = view.group.as_ref().is_some_and(|group| {
         source.world.shared.names.groups[group.index].listener == ListenerKind::Orderly
     });
@@ -109,7 +109,7 @@ pub(super) fn membership(source: &Source<'_>, id: ClientId) -> Option<Vec<String
     let position = source.diagram_text().member(index + 1, members.len());
     let own = heartbeats.iter().find(|(member, _)| *member == id);
     if let Some(silence) = own.and_then(|(_, at_ms)| silence(source, *at_ms)) {
-        return Some(vec![source.stage_text().joined(&position, &silence), silence, position]);
+        return Some(vec![source.label_text().joined(&position, &silence), silence, position]);
     }
 
     let Some(share) = share(source, id, &members) else { return Some(vec![position]) };

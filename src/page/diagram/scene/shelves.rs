@@ -5,8 +5,8 @@ use lockstep_scenario::write_time;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::runtime::names::SCHEDULE_TOPIC;
+use lockstep_view::diagram::{DiagramView, TokenLocation};
 use lockstep_view::itinerary::Station;
-use lockstep_view::stage::{StageView, TokenLocation};
 
 use super::inside::InsideText;
 use super::{
@@ -49,7 +49,7 @@ fn has_queue(source: &Source<'_>, level: u8) -> bool {
 }
 
 /// Returns the delay levels that the run uses, and its half messages.
-pub(crate) fn shelves(source: &Source<'_>, views: &[StageView]) -> Vec<Shelf> {
+pub(crate) fn shelves(source: &Source<'_>, views: &[DiagramView]) -> Vec<Shelf> {
     let Some(view) = views.first() else { return Vec::new() };
     let mut levels = source.outline.levels.clone();
     let occupied = view.shelf.levels.iter().filter(|level| level.count > 0).map(|l| l.level);
@@ -60,7 +60,7 @@ pub(crate) fn shelves(source: &Source<'_>, views: &[StageView]) -> Vec<Shelf> {
     if source.outline.has_half_messages || view.halves > 0 {
         let view = views.iter().find(|view| view.halves > 0).unwrap_or(view);
         let is_half = |at| matches!(at, TokenLocation::Half { .. });
-        let title = source.stage_text().half_messages().to_owned();
+        let title = source.label_text().half_messages().to_owned();
         let mut chips = chips(source, view, &is_half);
         chips.iter_mut().for_each(|chip| chip.state = MessageState::Uncommitted);
         shelves.push(shelf(source, ShelfKind::Half, vec![title], view.halves, chips));
@@ -68,7 +68,7 @@ pub(crate) fn shelves(source: &Source<'_>, views: &[StageView]) -> Vec<Shelf> {
     shelves
 }
 
-fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
+fn level(source: &Source<'_>, views: &[DiagramView], number: u8) -> Shelf {
     let view = &views[0];
     let level = view.shelf.levels.iter().find(|level| level.level == number);
     let in_table = || Some(write_time(source.system().masters().next()?.delay_ms(number)?));
@@ -77,7 +77,7 @@ fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
         None => vec![source.text().level_number(number.into())],
         Some(delay) => vec![
             source.text().level(number.into(), &delay),
-            source.stage_text().joined(&number.to_string(), &delay),
+            source.label_text().joined(&number.to_string(), &delay),
         ],
     };
     let delayed = delayed(source, number);
@@ -99,7 +99,7 @@ fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
             shelf.status = Status::new(Tone::Waiting, [InsideText(source.locale).timer_stopped()]);
         }
         let is_next = view.shelf.next.as_ref().is_some_and(|next| next.1 == due_ms);
-        let destination = |view: &StageView| Some(view.queues[view.shelf.queue?].queue);
+        let destination = |view: &DiagramView| Some(view.queues[view.shelf.queue?].queue);
         shelf.destination = views.iter().find_map(destination).filter(|_| is_next);
     } else if source.cue.is_lesson {
         let subject = source.cue.messages().next();
@@ -125,7 +125,7 @@ fn delayed(source: &Source<'_>, level: u8) -> Vec<(MsgId, Ms)> {
     all
 }
 
-pub(crate) fn dead_letters(source: &Source<'_>, views: &[StageView]) -> Option<Shelf> {
+pub(crate) fn dead_letters(source: &Source<'_>, views: &[DiagramView]) -> Option<Shelf> {
     let arriving = source.legs.iter().find(|leg| leg.to == Station::DeadLetter);
     let of_arriving =
         arriving.and_then(|leg| views.iter().find(|view| group_of(view) == leg.group));
@@ -136,10 +136,10 @@ pub(crate) fn dead_letters(source: &Source<'_>, views: &[StageView]) -> Option<S
     if !source.cue.reserved.dead_letters && !is_unforeseen {
         return None;
     }
-    let title = source.stage_text().dead_letters();
+    let title = source.label_text().dead_letters();
     let owner = view.group.as_ref().filter(|_| view.groups.len() > 1 && in_use.is_some());
     let owned =
-        owner.map(|group| source.stage_text().joined(title, &source.display_name(&group.name)));
+        owner.map(|group| source.label_text().joined(title, &source.display_name(&group.name)));
     let titles = owned.into_iter().chain([title.to_owned()]).collect();
     let chips = chips(source, view, &|at| matches!(at, TokenLocation::Tray { .. }));
     let mut shelf = shelf(source, ShelfKind::Dead, titles, view.tray.count, chips);
@@ -161,7 +161,7 @@ fn last_attempt(source: &Source<'_>, group: GroupId, msg: MsgId) -> Option<u32> 
 
 fn chips(
     source: &Source<'_>,
-    view: &StageView,
+    view: &DiagramView,
     is_here: &dyn Fn(TokenLocation) -> bool,
 ) -> Vec<Chip> {
     let tokens = view.tokens.iter().filter(|token| is_here(token.place));

@@ -80,7 +80,7 @@ fn copy_of_log(source: &Source<'_>, id: BrokerId, master: BrokerId) -> Strip {
 }
 
 fn slave(source: &Source<'_>, id: BrokerId, row: &QueueRow, names_queue: bool) -> Shelf {
-    let (world, stage, queue) = (source.world, source.stage_text(), row.queue);
+    let (world, diagram, queue) = (source.world, source.label_text(), row.queue);
     let broker = source.system().broker(id);
     let offset = row.group.and_then(|group| broker.committed(group, queue));
     let offset = offset.filter(|_| source.cue.parts.offsets);
@@ -93,16 +93,16 @@ fn slave(source: &Source<'_>, id: BrokerId, row: &QueueRow, names_queue: bool) -
     let speaker = Speaker { world, locale: source.locale };
     let name = source.display_name(&world.shared.names.brokers[id.index()]);
     let title = source.text().slave(&name);
-    let with_queue = names_queue.then(|| stage.joined(&title, &speaker.queue(queue)));
+    let with_queue = names_queue.then(|| diagram.joined(&title, &speaker.queue(queue)));
     let is_cut =
         broker.is_up && world.shared.net.is_cut(Party::Broker(id), Party::Broker(queue.broker));
     let state = if is_cut {
-        stage.joined(stage.cut_off(), &speaker.slave_state(id))
+        diagram.joined(diagram.cut_off(), &speaker.slave_state(id))
     } else {
         speaker.slave_state(id)
     };
     let offset = offset.map(|offset| source.text().offset(&offset.to_string()));
-    let words = offset.into_iter().flat_map(|offset| [stage.joined(&offset, &state), offset]);
+    let words = offset.into_iter().flat_map(|offset| [diagram.joined(&offset, &state), offset]);
     let is_troubled = !broker.is_up || is_cut || world.has_diverged(id);
     let tone = if is_troubled { Tone::Alert } else { Tone::Quiet };
     Shelf {

@@ -1,7 +1,7 @@
 //! The tabs that choose the topic and the consumer group of a scene.
 
 use lockstep_sim::base::ids::{GroupId, TopicId};
-use lockstep_view::stage::StageView;
+use lockstep_view::diagram::DiagramView;
 
 use super::views::subscriptions;
 use super::{group_of, Source};
@@ -23,7 +23,7 @@ pub(crate) struct Choice {
 }
 
 /// Returns a tab for each topic. It keeps the consumer group if that reads the topic.
-pub(super) fn topics(source: &Source<'_>, views: &[StageView]) -> Vec<Tab> {
+pub(super) fn topics(source: &Source<'_>, views: &[DiagramView]) -> Vec<Tab> {
     let Some((shown, choices)) = choices(source, views) else { return Vec::new() };
 
     let mut tabs = Vec::new();
@@ -42,7 +42,7 @@ pub(super) fn topics(source: &Source<'_>, views: &[StageView]) -> Vec<Tab> {
 }
 
 /// Returns a tab for each consumer group. It keeps the topic if the group reads that.
-pub(super) fn groups(source: &Source<'_>, views: &[StageView]) -> Vec<Tab> {
+pub(super) fn groups(source: &Source<'_>, views: &[DiagramView]) -> Vec<Tab> {
     let Some((shown, choices)) = choices(source, views) else { return Vec::new() };
     let world = source.world;
 
@@ -64,7 +64,7 @@ pub(super) fn groups(source: &Source<'_>, views: &[StageView]) -> Vec<Tab> {
 }
 
 /// Returns the shown choice and all choices, unless the scene shows them together.
-fn choices(source: &Source<'_>, views: &[StageView]) -> Option<(Choice, Vec<Choice>)> {
+fn choices(source: &Source<'_>, views: &[DiagramView]) -> Option<(Choice, Vec<Choice>)> {
     if source.shows_all() {
         return None;
     }

@@ -1,8 +1,8 @@
-//! The stage projections that a scene is built from.
+//! The diagram projections that a scene is built from.
 
 use lockstep_sim::base::ids::{GroupId, Party, TopicId};
 use lockstep_sim::runtime::names::{Names, TopicUse};
-use lockstep_view::stage::{project, Options, StageView};
+use lockstep_view::diagram::{project, DiagramView, Options};
 
 use super::Source;
 
@@ -57,7 +57,7 @@ impl Source<'_> {
     }
 
     /// Projects the chosen group and topic, and then the other subscriptions that are drawn.
-    pub(super) fn views(&self) -> Vec<StageView> {
+    pub(super) fn views(&self) -> Vec<DiagramView> {
         let mut pairs = subscriptions(&self.world.shared.names);
         let exact =
             pairs.iter().position(|pair| (pair.0, Some(pair.1)) == (self.group, self.topic));
@@ -93,15 +93,15 @@ impl Source<'_> {
     }
 }
 
-pub(super) fn group_of(view: &StageView) -> Option<GroupId> {
+pub(super) fn group_of(view: &DiagramView) -> Option<GroupId> {
     view.group.as_ref().map(|group| GroupId(group.index as u16))
 }
 
 /// Returns the first view of each consumer group, in the order of the groups.
 pub(super) fn by_group<'a>(
     source: &Source<'_>,
-    views: &'a [StageView],
-) -> impl Iterator<Item = (GroupId, &'a StageView)> + use<'a> {
+    views: &'a [DiagramView],
+) -> impl Iterator<Item = (GroupId, &'a DiagramView)> + use<'a> {
     let groups = (0..source.world.shared.names.groups.len() as u16).map(GroupId);
     groups.filter_map(|id| Some((id, views.iter().find(|view| group_of(view) == Some(id))?)))
 }

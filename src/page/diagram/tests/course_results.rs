@@ -6,7 +6,7 @@ use std::{env, fs};
 use lockstep_scenario::{load, solution, Lang, Part};
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
-use lockstep_view::stage::hue;
+use lockstep_view::diagram::hue;
 
 use super::{Fixture, LESSONS};
 use crate::diagram::contrast::{Outcome, Outcomes};

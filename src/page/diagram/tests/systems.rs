@@ -15,7 +15,7 @@ use super::geometry::faults;
 use super::playground::covering_controls;
 use super::{Fixture, PLAYGROUND_VIEWPORTS, WORKBENCH_VIEWPORTS};
 use crate::diagram::geometry::Rect;
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
@@ -155,7 +155,7 @@ impl Check<'_> {
 
         for (host, is_up) in hosts {
             let line = self.drawn(&Anchor::Host(host));
-            let is_down = self.has_text(line, |text| text.contains(StageText(self.locale).down()));
+            let is_down = self.has_text(line, |text| text.contains(LabelText(self.locale).down()));
             self.that(is_down != is_up, &format!("{host:?} shows its state"));
         }
 

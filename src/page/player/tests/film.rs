@@ -43,7 +43,7 @@ impl Film {
     pub(super) fn follow(&mut self, stop: (Stop, Ms)) {
         let (scene, _) = self.fixture.scene(stop, Locale::En);
         self.group = scene.group.map_or(0, |group| group.index());
-        self.topic = scene.stage.queues.first().map(|queue| queue.queue.topic);
+        self.topic = scene.diagram.queues.first().map(|queue| queue.queue.topic);
     }
 
     /// Starts the passage between two stops, with the cue of its destination.

@@ -9,7 +9,7 @@ use super::Tab;
 use crate::player::Player;
 use crate::state::msg::{StepSize, StopAt};
 
-/// The time by which the stage may be behind the clock at a fixed speed.
+/// The time by which the diagram may be behind the clock at a fixed speed.
 const MAX_LAG_MS: i64 = 500;
 
 impl Tab {
@@ -54,7 +54,7 @@ fn every_leg_is_shown_with_every_step_size() {
             while tab.player.data().session.next_event_at().is_some_and(|at_ms| at_ms <= until_ms) {
                 tab.player.forward(size);
                 tab.player.animate_step();
-                while tab.player.stage_ms().is_some() {
+                while tab.player.diagram_ms().is_some() {
                     shown.extend(tab.arrivals());
                 }
             }
@@ -92,15 +92,15 @@ fn a_step_back_ends_the_animation() {
     let mut player = Tab::lesson("01-1").player;
     player.seek_time(3_000);
     player.animate_step();
-    assert!(player.stage_ms().is_some());
+    assert!(player.diagram_ms().is_some());
 
     player.back(StepSize::Event);
     player.prepare_render(lockstep_view::compare::Side::First);
-    assert_eq!(player.stage_ms(), None);
+    assert_eq!(player.diagram_ms(), None);
 }
 
 #[test]
-fn at_a_fixed_speed_the_stage_is_at_most_half_a_second_behind() {
+fn at_a_fixed_speed_the_diagram_is_at_most_half_a_second_behind() {
     for id in ["01-1", "04-1", "05-1", "07-3"] {
         let mut tab = Tab::lesson(id).at_speed(1.0);
         tab.player.play();
@@ -108,7 +108,7 @@ fn at_a_fixed_speed_the_stage_is_at_most_half_a_second_behind() {
         let mut lags = Vec::new();
         while tab.player.is_playing() && tab.player.now() < 30_000 {
             tab.frame();
-            lags.extend(tab.player.stage_ms().map(|stage_ms| tab.player.now() - stage_ms));
+            lags.extend(tab.player.diagram_ms().map(|diagram_ms| tab.player.now() - diagram_ms));
         }
 
         let longest_ms = lags.into_iter().max().unwrap();

@@ -1,4 +1,4 @@
-//! Automatic choice of the consumer group on the stage: the one that the lesson's current beat or
+//! Automatic choice of the consumer group on the diagram: the one that the lesson's current beat or
 //! open question declares or, without a declaration, mentions. The user's own choice holds until
 //! the next beat.
 

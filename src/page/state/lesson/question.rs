@@ -30,7 +30,7 @@ pub(crate) enum Relevance {
     Other,
 }
 
-/// Classifies the subject's current state. `shown` is the consumer group on the stage.
+/// Classifies the subject's current state. `shown` is the consumer group on the diagram.
 pub(crate) fn tells(run: &Run<'_>, subject: Option<Subject>, shown: GroupId) -> Relevance {
     let Some(Subject::Message(msg)) = subject else { return Relevance::Other };
     match reason(run, msg, Some(shown)) {
@@ -48,7 +48,7 @@ pub(crate) fn tells(run: &Run<'_>, subject: Option<Subject>, shown: GroupId) -> 
 
 /// Returns the entity that a question is about, given a session at the time of the answer. Searches
 /// the correct choice, the revealing beat's heading, the question and the rest of the beat, in that
-/// order. Queue names refer to the topic of `shown`, the consumer group on the stage.
+/// order. Queue names refer to the topic of `shown`, the consumer group on the diagram.
 pub(crate) fn about(
     program: &Program,
     ask: usize,

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::{Ms, ProducerId};
 use lockstep_sim::protocol::command::{Command, Label};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::Draft;
-use lockstep_view::stage::hue;
+use lockstep_view::diagram::hue;
 
 use super::board::labels;
 use super::{is_shop, ControlText};

@@ -1,4 +1,4 @@
-//! Notice over the stage that describes the last manual action and offers to undo it.
+//! Notice over the diagram that describes the last manual action and offers to undo it.
 
 use std::rc::Rc;
 

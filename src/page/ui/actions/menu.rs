@@ -152,13 +152,13 @@ fn fault_targets(frame: &Frame, action_menu: &ActionMenu) -> Vec<(ActionTarget, 
 }
 
 /// Returns the default fault target: the selected client or producer, the selected queue's broker,
-/// or else the first consumer on the stage.
+/// or else the first consumer on the diagram.
 fn default_target(frame: &Frame, action_menu: &ActionMenu) -> Option<ActionTarget> {
     let selected = match action_menu.what {
         _ => frame.selection,
     };
     let consumer =
-        || frame.stage.consumers.first().map(|c| ActionTarget::Subject(Subject::Client(c.id)));
+        || frame.diagram.consumers.first().map(|c| ActionTarget::Subject(Subject::Client(c.id)));
     match selected {
         Some(Subject::Queue(queue)) => Some(ActionTarget::Broker(queue.broker)),
         Some(subject @ (Subject::Client(_) | Subject::Producer(_))) => {

@@ -98,7 +98,7 @@ pub(crate) fn ActionsDialog(props: &Props) -> Html {
     }
 }
 
-/// Focuses the stage when the dialog closes and the browser has no element to restore focus to.
+/// Focuses the diagram when the dialog closes and the browser has no element to restore focus to.
 #[hook]
 fn use_focus_fallback(open: bool) {
     let was_open = use_mut_ref(|| false);
@@ -158,9 +158,9 @@ pub(crate) fn with_run<T>(frame: &Frame, look: impl FnOnce(&Run<'_>, &RunData, M
     look(&run, &core, core.session.free_instant(now_ms))
 }
 
-/// Returns the consumer group shown on the stage.
+/// Returns the consumer group shown on the diagram.
 pub(crate) fn group(frame: &Frame) -> Option<GroupId> {
-    frame.stage.group.as_ref().map(|group| GroupId(group.index as u16))
+    frame.diagram.group.as_ref().map(|group| GroupId(group.index as u16))
 }
 
 /// Handles menu navigation with the arrow, Home and End keys.

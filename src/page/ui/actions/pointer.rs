@@ -47,7 +47,7 @@ pub(crate) fn asked(event: &MouseEvent, on: &Callback<Msg>) {
     on.emit(Msg::Hands(Some(ActionMenu { what, at, side: Side::First })));
 }
 
-/// Selector for the second run's stage and timeline rows. A bare `[data-run]` would also match
+/// Selector for the second run's diagram and timeline rows. A bare `[data-run]` would also match
 /// `body`, which uses that attribute for another purpose.
 const OF_SECOND: &str =
     ".pair-run[data-run=\"2\"], .tl-row[data-run=\"2\"], .tl-name[data-run=\"2\"]";
@@ -60,7 +60,7 @@ pub(crate) fn run_of(element: &Element) -> Side {
     }
 }
 
-/// Returns the menu to open for the menu key: that of the focused entity in the stage list or
+/// Returns the menu to open for the menu key: that of the focused entity in the diagram list or
 /// timeline, or else of the selection. `None` leaves the key to the browser.
 pub(crate) fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<ActionMenu> {
     let ours = target.is_none_or(|target| {
@@ -88,7 +88,7 @@ pub(crate) fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<Acti
     Some(ActionMenu { what, at, side })
 }
 
-/// Finds the stage element that represents a subject.
+/// Finds the diagram element that represents a subject.
 fn drawn(subject: Subject, side: Option<Side>) -> Option<Element> {
     let run = side.map(|side| format!(".pair-run[data-run=\"{}\"] ", side.index() + 1));
     let subject = subject_id(subject);

@@ -44,7 +44,7 @@ pub(crate) fn CodePane(Props { frame }: &Props) -> Html {
     let run = frame.core.read();
     let world = run.shown_world();
     let journal = run.session.journal();
-    let group = frame.stage.group.as_ref().map(|group| GroupId(group.index as u16));
+    let group = frame.diagram.group.as_ref().map(|group| GroupId(group.index as u16));
     let applied = journal.partition_point(|(at_ms, _)| *at_ms <= world.now_ms());
     let clients = Clients::of(world, &journal[..applied], group, frame.selection);
 

@@ -1,16 +1,16 @@
-//! Text alternative to the stage for screen readers and keyboard users: a list of queues with their
-//! owners, offsets and messages. Activating an entry selects it on the stage.
+//! Text alternative to the diagram for screen readers and keyboard users: a list of queues with their
+//! owners, offsets and messages. Activating an entry selects it on the diagram.
 
 use std::rc::Rc;
 
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage::{
-    ConsumerKind, ConsumerView, FoldedView, HoldView, LevelView, LockView, OtherGroupView,
-    QueueView, SlotState, StageView, TokenLocation,
+use lockstep_view::diagram::{
+    ConsumerKind, ConsumerView, DiagramView, FoldedView, HoldView, LevelView, LockView,
+    OtherGroupView, QueueView, SlotState, TokenLocation,
 };
 use yew::prelude::*;
 
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::diagram::svg::{subject_id, subject_of};
 use crate::i18n::compare::CompareText;
 use crate::state::frame::Frame;
@@ -28,7 +28,7 @@ pub(crate) struct Props {
     /// The frame to render.
     pub frame: Rc<Frame>,
     /// The projection that the diagram draws.
-    pub stage: Rc<StageView>,
+    pub diagram: Rc<DiagramView>,
     /// Callback for messages to the app.
     pub on: Callback<Msg>,
 }
@@ -36,11 +36,13 @@ pub(crate) struct Props {
 /// Comparing the projections would cost as much as rendering them.
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
-        self.frame == other.frame && Rc::ptr_eq(&self.stage, &other.stage) && self.on == other.on
+        self.frame == other.frame
+            && Rc::ptr_eq(&self.diagram, &other.diagram)
+            && self.on == other.on
     }
 }
 
-/// The stage as a list, visible while it contains the focus. Its rendering is deferred, so that it
+/// The diagram as a list, visible while it contains the focus. Its rendering is deferred, so that it
 /// delays neither steps nor playback.
 #[component]
 pub(crate) fn AccessibleList(props: &Props) -> Html {
@@ -50,8 +52,8 @@ pub(crate) fn AccessibleList(props: &Props) -> Html {
 
 #[component]
 fn List(props: &Props) -> Html {
-    let Props { frame, stage: view, on } = props;
-    let text = StageText(frame.locale);
+    let Props { frame, diagram: view, on } = props;
+    let text = LabelText(frame.locale);
 
     let is_selected = |row: &QueueView| match frame.selection {
         Some(Subject::Queue(queue)) => queue == row.queue,
@@ -107,7 +109,7 @@ fn queue_words(
     lag: i64,
     is_stalled: bool,
     consumers: &[ConsumerView],
-    text: StageText,
+    text: LabelText,
 ) -> String {
     let owner = match &queue.lock {
         LockView::Held { name, gone: false, .. } => text.owned_by(name),
@@ -145,7 +147,7 @@ fn queue_words(
     words.join(", ")
 }
 
-fn queue(queue: &QueueView, is_open: bool, words: String, text: StageText) -> Html {
+fn queue(queue: &QueueView, is_open: bool, words: String, text: LabelText) -> Html {
     let id = subject_id(Subject::Queue(queue.queue));
     let slots = if is_open { &queue.slots[..] } else { &[] };
     html! {
@@ -172,7 +174,7 @@ fn line(subject: String, words: String) -> Html {
 }
 
 /// Renders a gRPC consumer and the messages it has received.
-fn consumer(consumer: &ConsumerView, text: StageText) -> Html {
+fn consumer(consumer: &ConsumerView, text: LabelText) -> Html {
     let id = subject_id(Subject::Client(consumer.id));
     let cached = text.cached_in_all(&crate::i18n::number(i64::from(consumer.cached)));
     // A consumer can hold two deliveries of one message, so the index is the key.
@@ -196,7 +198,7 @@ fn consumer(consumer: &ConsumerView, text: StageText) -> Html {
 }
 
 /// Renders the non-empty delay levels.
-fn levels(view: &StageView, text: StageText) -> Html {
+fn levels(view: &DiagramView, text: LabelText) -> Html {
     let held = view.shelf.levels.iter().filter(|level| level.count > 0);
     let level = |level: &LevelView| {
         let id = subject_id(Subject::Level(level.level));
@@ -211,7 +213,7 @@ fn levels(view: &StageView, text: StageText) -> Html {
 }
 
 /// Renders the shown group's dead letters and the counts of other groups.
-fn dead_letters(view: &StageView, text: StageText) -> Html {
+fn dead_letters(view: &DiagramView, text: LabelText) -> Html {
     let tray = &view.tray;
     if tray.count == 0 && tray.elsewhere.is_empty() {
         return Html::default();
@@ -235,14 +237,14 @@ fn dead_letters(view: &StageView, text: StageText) -> Html {
 }
 
 /// Renders a collapsed topic as a button that shows its queues.
-fn folded(topic: &FoldedView, text: StageText, on: &Callback<Msg>) -> Html {
+fn folded(topic: &FoldedView, text: LabelText, on: &Callback<Msg>) -> Html {
     let (on, id) = (on.clone(), topic.id);
     let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::ChooseTopic(id)));
     let words = format!("{}: {}", topic.name, fold_note(topic, text));
     html! { <li key={&*topic.name}><button {onclick}>{ words }</button></li> }
 }
 
-fn fold_note(topic: &FoldedView, text: StageText) -> String {
+fn fold_note(topic: &FoldedView, text: LabelText) -> String {
     let kind = crate::diagram::text::type_name(topic.kind);
     let queues = text.queues(topic.queues);
     let number = |count: u32| crate::i18n::number(i64::from(count));
@@ -260,7 +262,7 @@ fn fold_note(topic: &FoldedView, text: StageText) -> String {
 }
 
 /// Renders another consumer group and its members.
-fn group(other: &OtherGroupView, text: StageText) -> Html {
+fn group(other: &OtherGroupView, text: LabelText) -> Html {
     html! {
         <li key={other.group.index}>
             { text.group(&other.group) }

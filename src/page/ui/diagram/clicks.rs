@@ -80,7 +80,7 @@ pub(super) fn select_by_arrow(
     if let Some(arrow) = Arrow::of_key(&event.key()).filter(|_| is_plain && !turns_slide) {
         // Keep the global arrow-key shortcuts from stepping through the run.
         event.prevent_default();
-        if let Some(subject) = moved(&scene.stage, frame.selection, arrow) {
+        if let Some(subject) = moved(&scene.diagram, frame.selection, arrow) {
             on.emit(Msg::Select(Some(subject)));
         }
     }

@@ -16,7 +16,7 @@ use super::scrolling::{use_scroll_to, use_size, use_visible};
 use super::sections::Sections;
 use super::sprites::Sprites;
 use crate::diagram::geometry::Rect;
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::diagram::layout::{Anchor, Detail, Picture, Slot, Spacing};
 use crate::diagram::motion::{Choice, Drawing, ViewConditions};
 use crate::diagram::scene::{inside, Cue, PlaygroundCue, Target};
@@ -85,7 +85,7 @@ pub(crate) fn Diagram(props: &Props) -> Html {
     });
 
     let run = frame.core.read();
-    let is_moving = run.stage_ms().is_some();
+    let is_moving = run.diagram_ms().is_some();
     let is_reduced = prefers_reduced_motion();
     let conditions = conditions(frame, &view, &content, is_reduced);
     let metrics = shown.metrics;
@@ -159,7 +159,7 @@ pub(crate) fn Diagram(props: &Props) -> Html {
         <div {class} data-detail={detail} data-dense={(metrics.spacing != Spacing::Roomy).then_some("")} onkeydown={escape}
             {onpointerover} {onpointerleave} {ondblclick}>
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
-                aria-label={StageText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&click} onmouseup={&click} onclick={&click} {onscroll} oncontextmenu={menu}>
+                aria-label={LabelText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&click} onmouseup={&click} onclick={&click} {onscroll} oncontextmenu={menu}>
                 <div class="stage-canvas" style={format!("height:{}px", (metrics.height * scale) as u32)}>
                     <Sections drawing={Rc::clone(drawing)} {conditions} run={frame.core.clone()} {selection} {drawn} {controls}
                         view_box={&view_box} label={SceneText(frame.locale).picture()} />
@@ -206,7 +206,7 @@ fn conditions(
             expansions: cue.expansions,
         },
         now_ms: frame.now_ms,
-        is_running: frame.playing || frame.core.read().stage_ms().is_some(),
+        is_running: frame.playing || frame.core.read().diagram_ms().is_some(),
     }
 }
 

@@ -43,7 +43,7 @@ pub(super) fn use_content(props: &Props, view: &FocusView, expansions: usize) ->
     });
 
     let heading = run.playhead().map(|playhead| playhead.passage.to.0).or(props.heading);
-    let is_settled = run.stage_ms().is_none() && heading.is_none() && is_at(frame, props.stop);
+    let is_settled = run.diagram_ms().is_none() && heading.is_none() && is_at(frame, props.stop);
     let stop = heading.unwrap_or(props.stop);
     let topic = topic(frame);
     let selected = frame.selection.and_then(|subject| Target::Entity(subject).message());

@@ -51,7 +51,7 @@ pub(crate) fn Details(Props { frame, subject, beside, has_panel, on }: &Props) -
         let name = producer_name(frame, *id).unwrap_or_default();
         summary.title = LiveText(frame.locale).producer(&name);
     }
-    let group = frame.stage.group.as_ref().map(|group| GroupId(group.index as u16));
+    let group = frame.diagram.group.as_ref().map(|group| GroupId(group.index as u16));
 
     let view = use_focus_view();
     let close = if *has_panel {

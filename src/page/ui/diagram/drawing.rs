@@ -25,7 +25,7 @@ pub(super) fn draw(
         cue,
         resting_cue,
         now_ms: frame.now_ms,
-        group: frame.stage.group.as_ref().map_or(0, |group| group.index),
+        group: frame.diagram.group.as_ref().map_or(0, |group| group.index),
         topic: topic(frame),
         viewport,
         locale: frame.locale,
@@ -34,7 +34,7 @@ pub(super) fn draw(
 }
 
 pub(crate) fn topic(frame: &Frame) -> Option<TopicId> {
-    frame.stage.queues.first().map(|queue| queue.queue.topic)
+    frame.diagram.queues.first().map(|queue| queue.queue.topic)
 }
 
 pub(super) fn viewport(frame: &Frame) -> Viewport {

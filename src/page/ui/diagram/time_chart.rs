@@ -80,8 +80,8 @@ fn with_source<T>(frame: &Frame, outline: &Outline, read: impl FnOnce(&ChartSour
         outline,
         replay: None,
         event: core.shown_world().event(),
-        now_ms: core.stage_ms().unwrap_or(frame.now_ms),
-        group: frame.stage.group.as_ref().map(|group| GroupId(group.index as u16)),
+        now_ms: core.diagram_ms().unwrap_or(frame.now_ms),
+        group: frame.diagram.group.as_ref().map(|group| GroupId(group.index as u16)),
         locale: frame.locale,
         width: TimeChart::width(viewport(frame)),
     })

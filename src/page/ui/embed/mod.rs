@@ -1,4 +1,4 @@
-//! The compact player of embed mode: title, verdict, stage, caption and playback controls. It has
+//! The compact player of embed mode: title, verdict, diagram, caption and playback controls. It has
 //! no panel, dialogs or global keys, and moves neither the focus nor the host page.
 
 mod caption;
@@ -51,7 +51,7 @@ pub(crate) fn Player(props: &Props) -> Html {
         "" => PanelText(throttled.locale).own_text(),
         title => title,
     };
-    let stage = run.map(|_| html! {
+    let diagram = run.map(|_| html! {
         <div class="embed-focus">
             if throttled.pair.is_some() {
                 { lazy(Part::Comparison { throttled: throttled.clone(), on_second }, frame, &on) }
@@ -74,7 +74,7 @@ pub(crate) fn Player(props: &Props) -> Html {
                 </a>
             </header>
             <main class="stage-region" id="stage" tabindex="-1">
-                <key="stage">{ stage }</>
+                <key="stage">{ diagram }</>
                 { error(throttled, &on) }
             </main>
             if run.is_some() {

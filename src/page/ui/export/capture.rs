@@ -1,5 +1,5 @@
-//! Conversion of a rendered stage to SVG. Computed styles become attributes, and the HTML parts of
-//! the stage become rectangles and text, so the result needs no style sheet or `foreignObject`.
+//! Conversion of a rendered diagram to SVG. Computed styles become attributes, and the HTML parts of
+//! the diagram become rectangles and text, so the result needs no style sheet or `foreignObject`.
 
 use std::collections::BTreeSet;
 
@@ -37,7 +37,7 @@ const CONTROLS: &str = ".inside-open, select";
 
 const FONT_FILE: &[u8] = include_bytes!("../../../../www/fonts/inter.woff2");
 
-/// Converter of the stages of one document.
+/// Converter of the diagrams of one document.
 pub(crate) struct Capture {
     patterns: BTreeSet<String>,
     font_family: String,
@@ -87,15 +87,15 @@ fn children(node: &Node) -> impl Iterator<Item = Node> {
     std::iter::successors(node.first_child(), Node::next_sibling)
 }
 
-fn part(stage: &Element, selector: &str) -> Option<HtmlElement> {
-    let part: HtmlElement = stage.query_selector(selector).ok()??.dyn_into().ok()?;
+fn part(diagram: &Element, selector: &str) -> Option<HtmlElement> {
+    let part: HtmlElement = diagram.query_selector(selector).ok()??.dyn_into().ok()?;
     (part.offset_width() > 0 && part.offset_height() > 0).then_some(part)
 }
 
 impl Capture {
-    /// Starts a document as wide as `stage`.
-    pub(crate) fn begin(stage: &Element) -> Option<(Self, Sheet)> {
-        let (style, canvas) = (Style::of(stage)?, part(stage, ".stage-canvas")?);
+    /// Starts a document as wide as `diagram`.
+    pub(crate) fn begin(diagram: &Element) -> Option<(Self, Sheet)> {
+        let (style, canvas) = (Style::of(diagram)?, part(diagram, ".stage-canvas")?);
         let font_family = style.get("font-family");
         let (background, ink) = (style.get("--stage"), style.get("--ink"));
         let theme = Theme { background, ink, font_family: font_family.clone() };
@@ -110,10 +110,10 @@ impl Capture {
         Some((capture, Sheet::new(f64::from(canvas.offset_width()), theme)))
     }
 
-    /// Adds a stage's drawing, time chart and lifecycle, including what is scrolled out of view.
-    pub(crate) fn stage(&mut self, stage: &Element, sheet: &mut Sheet) {
+    /// Adds a diagram's drawing, time chart and lifecycle, including what is scrolled out of view.
+    pub(crate) fn diagram(&mut self, diagram: &Element, sheet: &mut Sheet) {
         for part in
-            [".stage-canvas", ".step-chart", ".life-bar"].iter().filter_map(|s| part(stage, s))
+            [".stage-canvas", ".step-chart", ".life-bar"].iter().filter_map(|s| part(diagram, s))
         {
             let (rect, width) = (client_rect(&part), f64::from(part.offset_width()));
             (self.origin, self.bottom) = ((rect.left, rect.top), 0.0);

@@ -24,14 +24,14 @@ const MAX_TITLE_CHARS: usize = 60;
 pub(crate) struct ClipWriter {
     gif: Gif,
     /// An element outside the window, in which the page's styles apply to a drawing.
-    stage: Stage,
+    container: Container,
     title: String,
     locale: Locale,
 }
 
-struct Stage(Element);
+struct Container(Element);
 
-impl Drop for Stage {
+impl Drop for Container {
     fn drop(&mut self) {
         self.0.remove();
     }
@@ -40,13 +40,13 @@ impl Drop for Stage {
 impl ClipWriter {
     pub(crate) fn new(title: &str, locale: Locale) -> Option<Self> {
         let document = web_sys::window()?.document()?;
-        let stage = Stage(document.create_element("div").ok()?);
-        stage.0.set_class_name("clip-stage");
-        stage.0.set_inner_html(r#"<div class="stage-canvas" inert></div>"#);
-        document.body()?.append_child(&stage.0).ok()?;
+        let container = Container(document.create_element("div").ok()?);
+        container.0.set_class_name("clip-stage");
+        container.0.set_inner_html(r#"<div class="stage-canvas" inert></div>"#);
+        document.body()?.append_child(&container.0).ok()?;
 
         let title = title.chars().take(MAX_TITLE_CHARS).collect();
-        Some(Self { gif: Gif::new(WIDTH, HEIGHT).ok()?, stage, title, locale })
+        Some(Self { gif: Gif::new(WIDTH, HEIGHT).ok()?, container, title, locale })
     }
 
     pub(crate) async fn add(
@@ -57,7 +57,7 @@ impl ClipWriter {
     ) -> Option<()> {
         let heading = format!("{} · {}", self.title, clock(drawing.at_ms));
         let rendered = Renderer::<Still>::with_root_and_props(
-            self.stage.0.first_element_child()?,
+            self.container.0.first_element_child()?,
             StillProps { drawing },
         )
         .render();
@@ -71,9 +71,9 @@ impl ClipWriter {
     }
 
     fn document(&self, heading: &str, caption: &Caption) -> Option<String> {
-        let (mut capture, mut sheet) = Capture::begin(&self.stage.0)?;
+        let (mut capture, mut sheet) = Capture::begin(&self.container.0)?;
         sheet.paragraph(heading, 18.0, 500);
-        capture.stage(&self.stage.0, &mut sheet);
+        capture.diagram(&self.container.0, &mut sheet);
 
         sheet.height = CAPTION_TOP;
         sheet.paragraph(&caption.heading, 26.0, 650);

@@ -54,7 +54,7 @@ async fn download(frame: &Frame, as_png: bool) -> Option<()> {
     Some(())
 }
 
-/// Returns the SVG document of the stage on the page. Compared runs are stacked.
+/// Returns the SVG document of the diagram on the page. Compared runs are stacked.
 fn document(frame: &Frame) -> Option<String> {
     let page = web_sys::window()?.document()?;
     let heading = |frame: &Frame| {
@@ -63,15 +63,15 @@ fn document(frame: &Frame) -> Option<String> {
     };
     // The page's headings name the variant that the second run uses.
     let mut names = elements(&page, "#stage .pair-head h2").filter_map(|name| name.text_content());
-    let stages = elements(&page, "#stage .stage").map(|stage| (stage, names.next()));
-    let stages: Vec<_> = stages.filter(|(stage, _)| stage.client_width() > 0).collect();
-    let (mut capture, mut sheet) = Capture::begin(&stages.first()?.0)?;
+    let diagrams = elements(&page, "#stage .stage").map(|diagram| (diagram, names.next()));
+    let diagrams: Vec<_> = diagrams.filter(|(diagram, _)| diagram.client_width() > 0).collect();
+    let (mut capture, mut sheet) = Capture::begin(&diagrams.first()?.0)?;
     sheet.paragraph(&heading(frame), 18.0, 650);
-    for (stage, name) in &stages {
+    for (diagram, name) in &diagrams {
         if let Some(name) = name {
             sheet.paragraph(name, 15.0, 650);
         }
-        capture.stage(stage, &mut sheet);
+        capture.diagram(diagram, &mut sheet);
     }
     for line in caption(&page) {
         sheet.paragraph(&line, 15.0, 400);

@@ -142,7 +142,8 @@ pub(super) fn NodeButtons(super::Props { frame, .. }: &super::Props) -> Html {
     let producer = board.producer.filter(|_| board.allowed.has(PlaygroundControl::Selector));
     let producer = producer.and_then(|id| Some((Subject::Producer(id), producer_name(frame, id)?)));
     let run = frame.core.read();
-    let (world, shown) = (run.session.world(), frame.stage.group.as_ref().map(|group| group.index));
+    let (world, shown) =
+        (run.session.world(), frame.diagram.group.as_ref().map(|group| group.index));
     let has_settings = GROUP_CONTROLS.into_iter().any(|one| board.allowed.has(one));
     let member =
         world.clients.iter().rfind(|one| has_settings && Some(one.group().index()) == shown);

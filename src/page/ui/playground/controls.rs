@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::sending::{order_button, Sending};
 use crate::diagram::geometry::Rect;
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::diagram::layout::{Metrics, Slot};
 use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
@@ -91,7 +91,7 @@ fn control(
         Slot::Consumers => {
             let count = board.consumers;
             let stepper = Stepper {
-                name: StageText(frame.locale).consumers(),
+                name: LabelText(frame.locale).consumers(),
                 value: count,
                 fewer: (text.fewer_consumers(), (count > 0).then_some(Control::RemoveConsumer)),
                 more: (
@@ -165,7 +165,7 @@ impl Stepper {
 }
 
 fn listener_switch(frame: &Frame, playground: &Playground) -> Html {
-    let (text, Some(group)) = (LiveText(frame.locale), &frame.stage.group) else {
+    let (text, Some(group)) = (LiveText(frame.locale), &frame.diagram.group) else {
         return Html::default();
     };
     let side = |kind: ListenerKind, value: &str, label: &'static str| {

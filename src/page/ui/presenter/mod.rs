@@ -9,7 +9,7 @@ mod labels;
 mod notes;
 mod picker;
 mod preview;
-mod stage;
+mod screen;
 mod still;
 mod text;
 mod timer;
@@ -25,7 +25,7 @@ pub(crate) use countdown::Countdown;
 pub(crate) use labels::{switched, track_heading};
 pub(crate) use notes::Notes;
 pub(crate) use picker::SlidePicker;
-pub(crate) use stage::PresenterStage;
+pub(crate) use screen::PresenterScreen;
 pub(crate) use still::{Props as StillProps, Still};
 pub(crate) use text::WorkshopText;
 

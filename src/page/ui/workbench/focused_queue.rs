@@ -1,4 +1,4 @@
-//! Selection of the most relevant queue. When not all queues fit, the stage and timeline scroll to
+//! Selection of the most relevant queue. When not all queues fit, the diagram and timeline scroll to
 //! it whenever it may have changed; in between, the user's scroll position is kept.
 
 use std::rc::Rc;
@@ -7,7 +7,7 @@ use lockstep_scenario::Lang;
 use lockstep_sim::base::ids::{MessageQueue, MsgId};
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage::{QueueView, TokenLocation, TokenView};
+use lockstep_view::diagram::{QueueView, TokenLocation, TokenView};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ use crate::state::lesson::focus::subjects;
 use crate::ui::labels;
 
 /// Inputs that determine the relevant queue: the run, lesson step, open question, violations,
-/// selection and stage size.
+/// selection and diagram size.
 type Cause = (
     (usize, u32, Option<usize>, Option<usize>, usize),
     (Option<Subject>, (u32, u32), Option<usize>, Option<MessageQueue>, bool),
@@ -25,7 +25,7 @@ type Cause = (
 /// Calls `show` with the most relevant queue whenever its inputs change.
 #[hook]
 pub fn use_concern(frame: &Rc<Frame>, show: impl FnOnce(MessageQueue) + 'static) {
-    let group = frame.stage.group.as_ref().map(|group| group.index);
+    let group = frame.diagram.group.as_ref().map(|group| group.index);
     let cause: Cause = (
         (
             Rc::as_ptr(&frame.scenario) as usize,
@@ -49,7 +49,7 @@ fn is_awaited(frame: &Frame) -> bool {
     let focus = frame.scenario.focus(frame.beat, frame.asked);
     focus.and_then(|focus| focus.message.as_ref()).is_some_and(|label| {
         let label = label.value.to_string();
-        let mut slots = frame.stage.queues.iter().flat_map(|queue| &queue.slots);
+        let mut slots = frame.diagram.queues.iter().flat_map(|queue| &queue.slots);
         !slots.any(|slot| *slot.name.label == *label)
     })
 }
@@ -92,12 +92,13 @@ fn queue(frame: &Frame) -> Option<MessageQueue> {
 
 /// Returns the first non-empty queue, for scenarios without lesson steps.
 fn filled(frame: &Frame) -> Option<MessageQueue> {
-    let mut queues = frame.stage.queues.iter().filter(|_| frame.scenario.program.beats.is_empty());
+    let mut queues =
+        frame.diagram.queues.iter().filter(|_| frame.scenario.program.beats.is_empty());
     queues.find(|queue| queue.max > queue.min).map(|queue| queue.queue)
 }
 
 fn of_subject(frame: &Frame, subject: Subject) -> Option<MessageQueue> {
-    let queues = &frame.stage.queues;
+    let queues = &frame.diagram.queues;
     match subject {
         Subject::Queue(queue) | Subject::Lock(queue) => Some(queue),
         Subject::Message(msg) => of_message(frame, msg),
@@ -114,16 +115,16 @@ fn of_subject(frame: &Frame, subject: Subject) -> Option<MessageQueue> {
 
 /// Returns the queue that stores a message or that it was delivered from.
 fn of_message(frame: &Frame, msg: MsgId) -> Option<MessageQueue> {
-    let stage = &frame.stage;
+    let diagram = &frame.diagram;
     let lies = |queue: &&QueueView| queue.slots.iter().any(|slot| slot.name.msg == msg);
     let taken = |token: &TokenView| match token.place {
         TokenLocation::Slot { queue, .. } | TokenLocation::Row { queue, .. }
             if token.name.msg == msg =>
         {
-            stage.queues.get(queue)
+            diagram.queues.get(queue)
         }
         _ => None,
     };
-    let queue = stage.tokens.iter().find_map(taken).or_else(|| stage.queues.iter().find(lies));
+    let queue = diagram.tokens.iter().find_map(taken).or_else(|| diagram.queues.iter().find(lies));
     queue.map(|queue| queue.queue)
 }

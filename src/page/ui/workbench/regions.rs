@@ -9,7 +9,7 @@ use super::bottom_sheet::SheetHandle;
 use super::panel::Panel;
 use super::splitter::{Line, Splitter};
 use super::timeline::Timeline;
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::highlight::rules;
@@ -28,8 +28,8 @@ pub(crate) fn regions(frame: &Rc<Frame>, on: &Callback<Msg>, on_second: &Callbac
 
     // A comparison announces the events of both runs itself.
     let event = if frame.playing || frame.pair.is_some() { None } else { last_sentence(frame) };
-    let group = frame.stage.group.as_ref().filter(|_| !frame.stage.other_groups.is_empty());
-    let group = group.map(|group| StageText(frame.locale).of_group(&group.name));
+    let group = frame.diagram.group.as_ref().filter(|_| !frame.diagram.other_groups.is_empty());
+    let group = group.map(|group| LabelText(frame.locale).of_group(&group.name));
 
     html! {<>
         <section class="timeline-region" aria-label={text.timeline()}>

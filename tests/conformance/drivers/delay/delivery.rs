@@ -9,8 +9,8 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, TOPIC, ZERO_MS};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Stage, TOPIC, ZERO_MS};
 use crate::suite::support::version::release_of;
 
 fn delayed(level: u8) -> Vec<MessageSpec> {
@@ -38,12 +38,12 @@ pub(crate) fn waits(case: &Case) -> Outcome {
     let Some(&seconds) = case.numbers_said().first() else {
         return Trouble::unsupported("how long");
     };
-    let mut stage = Stage::new(release_of(case)?, 1);
+    let mut fixture = Fixture::new(release_of(case)?, 1);
     if case.has("config") {
-        stage.at(-ZERO_MS, levels(case.text("config")?));
+        fixture.at(-ZERO_MS, levels(case.text("config")?));
     }
-    stage.store_specs(0, 0, delayed(case.number("level")?));
-    let mut run = stage.run();
+    fixture.store_specs(0, 0, delayed(case.number("level")?));
+    let mut run = fixture.run();
     run.until(0)?;
     let look = |run: &Run| match run.world.brokers[0].store.range(run.queue(0)) {
         (_, 0) => "NO_MESSAGE_IN_QUEUE",
@@ -63,10 +63,10 @@ pub(crate) fn waits(case: &Case) -> Outcome {
 /// A broker that started at a given instant stores a delayed message.
 pub(crate) fn delivery_time(case: &Case) -> Outcome {
     let (start_ms, stored_ms) = (case.int("broker_start")?, case.int("store_ts")?);
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.restart_broker(start_ms - 1, start_ms);
-    stage.store_specs(stored_ms, 0, delayed(case.number("level")?));
-    let mut run = stage.run();
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.restart_broker(start_ms - 1, start_ms);
+    fixture.store_specs(stored_ms, 0, delayed(case.number("level")?));
+    let mut run = fixture.run();
     run.until(stored_ms + 8_000_000)?;
     let at_ms = put_back(&run);
     Ok(Answer::new()
@@ -79,12 +79,12 @@ pub(crate) fn delivery_time(case: &Case) -> Outcome {
 /// period is aligned so that one run falls on that time.
 pub(crate) fn next_task(case: &Case) -> Outcome {
     let (stored_ms, seen_ms) = (case.int("store_ts")?, case.int("first_seen_at")?);
-    let mut stage = Stage::new(release_of(case)?, 1);
-    let model = stage.model();
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    let model = fixture.model();
     let period_ms = model.delay_for_a_while_ms.max(1);
     model.delay_first_delay_ms = period_ms * 10 + seen_ms.rem_euclid(period_ms);
-    stage.store_specs(stored_ms, 0, delayed(case.number("level")?));
-    let mut run = stage.run();
+    fixture.store_specs(stored_ms, 0, delayed(case.number("level")?));
+    let mut run = fixture.run();
     run.until(stored_ms + 8_000_000)?;
     Ok(Answer::new().with("next_task_scheduled_for", put_back(&run)))
 }
@@ -97,9 +97,9 @@ pub(crate) fn keyed(case: &Case) -> Outcome {
         return Trouble::unsupported("props");
     };
     let queues: u16 = 4;
-    let mut stage = Stage::new(release_of(case)?, queues);
-    stage.at(-1, Command::NameMessageGroup { series: "m".to_owned(), key: Some(key.to_owned()) });
-    stage.at(
+    let mut fixture = Fixture::new(release_of(case)?, queues);
+    fixture.at(-1, Command::NameMessageGroup { series: "m".to_owned(), key: Some(key.to_owned()) });
+    fixture.at(
         -1,
         Command::CreateProducer {
             name: "p".to_owned(),
@@ -110,7 +110,7 @@ pub(crate) fn keyed(case: &Case) -> Outcome {
         },
     );
     let (thread, every_ms) = (0, 0);
-    stage.at(
+    fixture.at(
         0,
         Command::Send {
             producer: "p".to_owned(),
@@ -120,7 +120,7 @@ pub(crate) fn keyed(case: &Case) -> Outcome {
             every_ms,
         },
     );
-    let mut run = stage.run();
+    let mut run = fixture.run();
     run.until(8_000_000)?;
     let accepted = run.any(|fact| matches!(fact, Fact::SendCompleted { .. }));
     let due_ms = scheduled(&run).map(|(_, due_ms)| due_ms);
@@ -138,31 +138,31 @@ pub(crate) fn keyed(case: &Case) -> Outcome {
 
 /// Messages wait under levels that the table does not have after the next start.
 pub(crate) fn fewer_levels(case: &Case) -> Outcome {
-    let mut stage = Stage::new(release_of(case)?, 1);
+    let mut fixture = Fixture::new(release_of(case)?, 1);
     let mut pending = Vec::new();
     for (level, count) in case.object("pending")? {
         let (Ok(level), Some(count)) = (level.parse::<u8>(), count.as_u64()) else {
             return Trouble::unsupported("pending");
         };
         for _ in 0..count {
-            stage.store_specs(0, 0, delayed(level));
+            fixture.store_specs(0, 0, delayed(level));
         }
         pending.push((level, count as usize));
     }
     let hour_ms = 3_600_000;
-    stage.at(100, levels(case.text("table_after_restart")?));
-    stage.at(
+    fixture.at(100, levels(case.text("table_after_restart")?));
+    fixture.at(
         101,
         Command::StopBroker { broker: None, how: lockstep_sim::protocol::fact::BrokerStop::Clean },
     );
-    stage.at(102, Command::StartBroker { broker: None });
-    stage.at(10 * hour_ms, levels(DEFAULT_DELAY_LEVELS));
-    stage.at(
+    fixture.at(102, Command::StartBroker { broker: None });
+    fixture.at(10 * hour_ms, levels(DEFAULT_DELAY_LEVELS));
+    fixture.at(
         10 * hour_ms + 1,
         Command::StopBroker { broker: None, how: lockstep_sim::protocol::fact::BrokerStop::Clean },
     );
-    stage.at(10 * hour_ms + 2, Command::StartBroker { broker: None });
-    let mut run = stage.run();
+    fixture.at(10 * hour_ms + 2, Command::StartBroker { broker: None });
+    let mut run = fixture.run();
     run.until(10 * hour_ms)?;
     let delivered = |run: &Run, wanted: u8| {
         run.all(|fact| matches!(fact, Fact::MessagePutBack { level, .. } if *level == wanted)).len()
@@ -187,9 +187,9 @@ pub(crate) fn put_into_schedule_topic(case: &Case) -> Outcome {
     };
     let name = if case.has("topic") { case.text("topic")? } else { TOPIC };
     let at_ms = case.int_or("store_ts", 0)?;
-    let mut stage = Stage::new(release_of(case)?, queue + 1);
-    stage.store_specs(at_ms, queue, delayed(level));
-    let mut run = stage.run();
+    let mut fixture = Fixture::new(release_of(case)?, queue + 1);
+    fixture.store_specs(at_ms, queue, delayed(level));
+    let mut run = fixture.run();
     run.until(at_ms)?;
     let names = &run.world.shared.names;
     case.must_be("max_level", run.world.brokers[0].delay.table.max_level())?;

@@ -8,8 +8,8 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::Fixture;
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::Stage;
 use crate::suite::support::version::release_of;
 
 /// Time of the observed run of the task; the first one after the set-up.
@@ -25,15 +25,15 @@ fn run_task(case: &Case, level: u8, dues_ms: &[Ms]) -> Result<Run, Trouble> {
         party: "broker".to_owned(),
         ahead_ms: shown_ms - at_ms,
     };
-    let mut stage = Stage::new(release_of(case)?, 1);
+    let mut fixture = Fixture::new(release_of(case)?, 1);
     for (number, due_ms) in (0..).zip(dues_ms) {
         let at_ms = Ms::from(number) + 1;
         let message = MessageSpec { delay_level: level, ..MessageSpec::new("m", number) };
-        stage.at(at_ms, clock(at_ms, due_ms - delay_ms));
-        stage.store_specs(at_ms, 0, vec![message]);
+        fixture.at(at_ms, clock(at_ms, due_ms - delay_ms));
+        fixture.store_specs(at_ms, 0, vec![message]);
     }
-    stage.at(TASK_MS, clock(TASK_MS, case.int("now")?));
-    let mut run = stage.run();
+    fixture.at(TASK_MS, clock(TASK_MS, case.int("now")?));
+    let mut run = fixture.run();
     run.until(TASK_MS)?;
     Ok(run)
 }

@@ -6,8 +6,8 @@ use lockstep_sim::protocol::fact::Fact;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, Script, OWNER};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Script, Stage, OWNER};
 use crate::suite::support::version::release_of;
 
 const HORIZON_MS: Ms = 120_000;
@@ -19,7 +19,7 @@ fn relock_scheduled(fact: &Fact) -> bool {
 fn scheduled_for(run: &Run, at_ms: Ms) -> Option<Ms> {
     run.facts.iter().find_map(|(at, fact)| match fact {
         Fact::RelockScheduled { at_ms: due, .. } if *at == at_ms => {
-            Some(*due - crate::suite::support::stage::ZERO_MS)
+            Some(*due - crate::suite::support::fixture::ZERO_MS)
         }
         _ => None,
     })
@@ -27,8 +27,8 @@ fn scheduled_for(run: &Run, at_ms: Ms) -> Option<Ms> {
 
 /// Answers with the delay between finding the lock missing and asking for it again, and with what
 /// follows a refusal and a grant.
-fn answer(stage: &Stage) -> Outcome {
-    let mut run = stage.again().run();
+fn answer(fixture: &Fixture) -> Outcome {
+    let mut run = fixture.again().run();
     run.until(0)?;
     run.steal_lock(run.queue(0));
     let Some(found_ms) = run.until_fact(HORIZON_MS, relock_scheduled)? else {
@@ -37,7 +37,7 @@ fn answer(stage: &Stage) -> Outcome {
     let delay_ms = scheduled_for(&run, found_ms).map(|at_ms| at_ms - found_ms);
     let mut freed = run;
     let asked_ms = found_ms + delay_ms.unwrap_or(0);
-    let mut refused = stage.again().run();
+    let mut refused = fixture.again().run();
     refused.until(0)?;
     refused.steal_lock(refused.queue(0));
     refused.until(asked_ms)?;
@@ -69,35 +69,35 @@ fn answer(stage: &Stage) -> Outcome {
 /// The lock is lost while the loop of a consume task runs.
 pub(crate) fn in_loop(case: &Case) -> Outcome {
     case.only_if("lock_lost_mid_loop", true)?;
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.script(Script { handle_ms: Some(1_000), ..Script::default() });
-    stage.store(-20_000, 0, 0..100);
-    stage.start(-10_000, OWNER);
-    answer(&stage)
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.script(Script { handle_ms: Some(1_000), ..Script::default() });
+    fixture.store(-20_000, 0, 0..100);
+    fixture.start(-10_000, OWNER);
+    answer(&fixture)
 }
 
 /// The lock is missing when a consume task starts.
 pub(crate) fn at_start(case: &Case) -> Outcome {
     case.only_if("locked", false)?;
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.script(Script { outcome: Some(Listener::Later), ..Script::default() });
-    stage.store(-20_000, 0, 0..2);
-    stage.start(-10_000, OWNER);
-    answer(&stage)
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.script(Script { outcome: Some(Listener::Later), ..Script::default() });
+    fixture.store(-20_000, 0, 0..2);
+    fixture.start(-10_000, OWNER);
+    answer(&fixture)
 }
 
 /// A consume task has been busy from `begin` to `now` when it looks for its next message.
 pub(crate) fn longest_run(case: &Case) -> Outcome {
     let (begin_ms, now_ms) = (case.int("begin")?, case.int("now")?);
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.script(Script {
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.script(Script {
         number: Some(0),
         handle_ms: Some(now_ms - begin_ms),
         ..Script::default()
     });
-    stage.start(begin_ms - 10_000, OWNER);
-    stage.store(begin_ms, 0, 0..2);
-    let mut run = stage.run();
+    fixture.start(begin_ms - 10_000, OWNER);
+    fixture.store(begin_ms, 0, 0..2);
+    let mut run = fixture.run();
     run.until(now_ms + 10_000)?;
     let queue = run.queue(0);
     let begun = run.handled(queue).first().map(|call| call.from_ms);

@@ -7,7 +7,7 @@ use lockstep_sim::rules::message_type::TopicType;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::stage::{Script, Stage, OWNER, TOPIC, WAITER, ZERO_MS};
+use crate::suite::support::fixture::{Fixture, Script, OWNER, TOPIC, WAITER, ZERO_MS};
 use crate::suite::support::version::release_of;
 
 /// Ways in which the owner ends, by the key that gives the time.
@@ -32,18 +32,18 @@ pub(crate) fn takeover(case: &Case) -> Outcome {
         return Trouble::unsupported("how A goes");
     };
     let end_ms = case.int(key)?;
-    let mut stage = Stage::new(version, 1);
-    let renewal_ms = stage.model().lock_renewal_initial_delay_ms;
-    stage.store(-30_000, 0, 0..3);
-    stage.start(last_renew_ms - renewal_ms, OWNER);
-    stage.start(last_renew_ms - renewal_ms / 2, WAITER);
+    let mut fixture = Fixture::new(version, 1);
+    let renewal_ms = fixture.model().lock_renewal_initial_delay_ms;
+    fixture.store(-30_000, 0, 0..3);
+    fixture.start(last_renew_ms - renewal_ms, OWNER);
+    fixture.start(last_renew_ms - renewal_ms / 2, WAITER);
     let seen_ms = case.int_or("broker_detects_close_at", end_ms)?;
     if seen_ms > end_ms && how == StopKind::Crash {
         let (from, to) = (Some(OWNER.to_owned()), Some("broker".to_owned()));
-        stage.at(end_ms, Command::SetLatency { from, to, ms: seen_ms - end_ms });
+        fixture.at(end_ms, Command::SetLatency { from, to, ms: seen_ms - end_ms });
     }
-    stage.stop(end_ms, OWNER, how);
-    let mut run = stage.run();
+    fixture.stop(end_ms, OWNER, how);
+    let mut run = fixture.run();
     run.until(end_ms + PATIENCE_MS)?;
     let (queue, waiter) = (run.queue(0), run.id(WAITER));
     let granted = |fact: &Fact| {
@@ -127,32 +127,32 @@ pub(crate) fn restart(case: &Case) -> Outcome {
     let down_ms = instant(case, &["crash", "down"])?.unwrap_or(up_ms - 1);
     let b_ms = instant(case, &["b_regis", "b_back", "b_heartbeat"])?.unwrap_or(up_ms);
     let a_ms = instant(case, &["a_regis", "a_back", "a_heartbeat"])?.unwrap_or(up_ms + 60_000);
-    let mut stage = Stage::new(version, 1);
-    let renewal_ms = stage.model().lock_renewal_initial_delay_ms;
-    let trust_ms = stage.model().client_lock_max_live_time_ms;
-    stage.script(Script { handle_ms: Some(1_000), ..Script::default() });
-    stage.store(last_renew_ms, 0, 0..200);
-    stage.start(last_renew_ms - renewal_ms, OWNER);
-    stage.start(last_renew_ms - renewal_ms / 2, WAITER);
+    let mut fixture = Fixture::new(version, 1);
+    let renewal_ms = fixture.model().lock_renewal_initial_delay_ms;
+    let trust_ms = fixture.model().client_lock_max_live_time_ms;
+    fixture.script(Script { handle_ms: Some(1_000), ..Script::default() });
+    fixture.store(last_renew_ms, 0, 0..200);
+    fixture.start(last_renew_ms - renewal_ms, OWNER);
+    fixture.start(last_renew_ms - renewal_ms / 2, WAITER);
     let broker = || "broker".to_owned();
-    stage.at(
+    fixture.at(
         down_ms,
         Command::StopBroker { broker: None, how: lockstep_sim::protocol::fact::BrokerStop::Crash },
     );
-    stage.at(down_ms, Command::Cut { a: OWNER.to_owned(), b: broker() });
+    fixture.at(down_ms, Command::Cut { a: OWNER.to_owned(), b: broker() });
     let slow = |ms| Command::SetLatency { from: Some(WAITER.to_owned()), to: Some(broker()), ms };
-    stage.at(up_ms, slow(b_ms - up_ms));
-    stage.at(up_ms, Command::StartBroker { broker: None });
+    fixture.at(up_ms, slow(b_ms - up_ms));
+    fixture.at(up_ms, Command::StartBroker { broker: None });
     // A client connects when it has something to send, so B subscribes to one more topic.
     let kind = TopicType::Normal;
     let name = "more".to_owned();
-    stage.at(down_ms, Command::CreateTopic { name, kind, read_queues: 1, write_queues: 1 });
+    fixture.at(down_ms, Command::CreateTopic { name, kind, read_queues: 1, write_queues: 1 });
     let subscribed = |topic: &str| Subscription { topic: topic.to_owned(), tags: Vec::new() };
     let subscriptions = vec![subscribed(TOPIC), subscribed("more")];
-    stage.at(up_ms, Command::Subscribe { consumer: WAITER.to_owned(), subscriptions });
-    stage.at(up_ms + 1, slow(0));
-    stage.at(a_ms, Command::Heal { a: OWNER.to_owned(), b: broker() });
-    let mut run = stage.run();
+    fixture.at(up_ms, Command::Subscribe { consumer: WAITER.to_owned(), subscriptions });
+    fixture.at(up_ms + 1, slow(0));
+    fixture.at(a_ms, Command::Heal { a: OWNER.to_owned(), b: broker() });
+    let mut run = fixture.run();
     run.until(up_ms)?;
     let (queue, a, b) = (run.queue(0), run.id(OWNER), run.id(WAITER));
     let entry = run.client(a).and_then(|client| client.process_queue(queue));

@@ -16,8 +16,8 @@ use crate::suite::drivers::orderly::pull;
 use crate::suite::drivers::rebalance::startup;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, OWNER};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Stage, OWNER};
 use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
@@ -55,12 +55,12 @@ struct Start {
 impl Start {
     /// The run up to 30 s after the start of the consumer.
     fn run(&self, case: &Case) -> Result<Run, Trouble> {
-        let mut stage = Stage::new(release_of(case)?, 1);
-        stage.set(GroupSetting::FromWhere(self.from));
+        let mut fixture = Fixture::new(release_of(case)?, 1);
+        fixture.set(GroupSetting::FromWhere(self.from));
         let max = u32::try_from(self.max).map_err(|_| Trouble::Unsupported("max".to_owned()))?;
-        stage.store(-60_000, 0, 0..max);
-        stage.start(0, OWNER);
-        let mut run = stage.run();
+        fixture.store(-60_000, 0, 0..max);
+        fixture.start(0, OWNER);
+        let mut run = fixture.run();
         run.until(-1)?;
         let queue = run.queue(0);
         run.set_min_offset(queue, self.min);
@@ -133,11 +133,11 @@ fn query(case: &Case) -> Outcome {
     let (min, max) = (case.int("min")?, case.int("max")?);
     case.must_be("empty_queue", min == max)?;
     let ask = |model: Model| -> Result<Option<i64>, Trouble> {
-        let mut stage = Stage::new(model.version, 1);
-        *stage.model() = model;
+        let mut fixture = Fixture::new(model.version, 1);
+        *fixture.model() = model;
         let count = u32::try_from(max).map_err(|_| Trouble::Unsupported("max".to_owned()))?;
-        stage.store(-60_000, 0, 0..count);
-        let mut run = stage.run();
+        fixture.store(-60_000, 0, 0..count);
+        let mut run = fixture.run();
         run.until(0)?;
         let queue = run.queue(0);
         run.set_min_offset(queue, min);
@@ -160,10 +160,10 @@ fn query(case: &Case) -> Outcome {
 
 /// A consumer that has consumed a few messages and pushed its offset.
 fn consumed(case: &Case, count: u32) -> Result<Run, Trouble> {
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.start(-30_000, OWNER);
-    stage.store(0, 0, 0..count);
-    let mut run = stage.run();
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.start(-30_000, OWNER);
+    fixture.store(0, 0, 0..count);
+    let mut run = fixture.run();
     run.until(30_000)?;
     Ok(run)
 }

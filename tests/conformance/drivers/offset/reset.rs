@@ -12,9 +12,9 @@ use crate::suite::drivers::offset::search::Stored;
 use crate::suite::drivers::offset::store::response;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, GROUP, OWNER, TOPIC};
 use crate::suite::support::popper::Popper;
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Stage, GROUP, OWNER, TOPIC};
 use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
@@ -60,7 +60,7 @@ fn reset(topic: &str, group: &str, queue: Option<u16>, target: ResetTarget) -> C
 fn give(run: &mut Run, command: &Command) -> Result<(), (i32, String)> {
     const NUMBER: u32 = 1_000_000;
     run.world.apply_now(NUMBER, command);
-    let now_ms = run.world.now_ms() - crate::suite::support::stage::ZERO_MS;
+    let now_ms = run.world.now_ms() - crate::suite::support::fixture::ZERO_MS;
     for fact in run.world.facts() {
         run.facts.push((now_ms, *fact));
     }
@@ -74,10 +74,10 @@ fn give(run: &mut Run, command: &Command) -> Result<(), (i32, String)> {
 }
 
 fn queue_with(case: &Case, min: i64, max: i64) -> Result<Run, Trouble> {
-    let mut stage = Stage::new(release_of(case)?, 1);
+    let mut fixture = Fixture::new(release_of(case)?, 1);
     let count = u32::try_from(max).map_err(|_| Trouble::Unsupported("max".to_owned()))?;
-    stage.store(-60_000, 0, 0..count);
-    let mut run = stage.run();
+    fixture.store(-60_000, 0, 0..count);
+    let mut run = fixture.run();
     run.until(0)?;
     let queue = run.queue(0);
     run.set_min_offset(queue, min);
@@ -149,13 +149,13 @@ fn by_time(case: &Case) -> Outcome {
 fn legacy(case: &Case) -> Outcome {
     let online = case.flag_or("consumer_online", true)?;
     let stored = case.flag_or("stored_offsets", true)?;
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.model().use_server_side_reset_offset = 0;
-    stage.store(-60_000, 0, 0..10);
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.model().use_server_side_reset_offset = 0;
+    fixture.store(-60_000, 0, 0..10);
     if online {
-        stage.start(-30_000, OWNER);
+        fixture.start(-30_000, OWNER);
     }
-    let mut run = stage.run();
+    let mut run = fixture.run();
     run.until(0)?;
     let queue = run.queue(0);
     let current = case.int_or("current", 5)?;
@@ -211,7 +211,7 @@ fn classic_pull(case: &Case) -> Outcome {
     let (group, commit) = (GroupId(0), 0);
     let subscriptions = run.world.shared.group(group).subscriptions.as_slice().into();
     run.arrive(Packet::Heartbeat { rpc, group, versions: [0, 0].into(), subscriptions })?;
-    let now_ms = run.world.now_ms() - crate::suite::support::stage::ZERO_MS;
+    let now_ms = run.world.now_ms() - crate::suite::support::fixture::ZERO_MS;
     run.until(now_ms)?;
     run.arrive(Packet::Pull { rpc, group, queue, offset, commit, version_ms: 0 })?;
     let consumed = run.any(|fact| matches!(fact, Fact::ResetConsumed { .. }));
@@ -227,7 +227,7 @@ fn classic_pull(case: &Case) -> Outcome {
 
 /// The broker's answer to a pull, when it is the next event.
 fn pulled(run: &mut Run, of: MessageQueue) -> Result<Option<(PullStatus, i64)>, Trouble> {
-    let now_ms = run.world.now_ms() - crate::suite::support::stage::ZERO_MS;
+    let now_ms = run.world.now_ms() - crate::suite::support::fixture::ZERO_MS;
     run.until(now_ms)?;
     Ok(run.events.iter().rev().find_map(|(_, event)| match event {
         Event::Arrival { packet: Packet::Pulled { queue, status, next_offset, .. }, .. }
@@ -243,15 +243,15 @@ fn pulled(run: &mut Run, of: MessageQueue) -> Result<Option<(PullStatus, i64)>, 
 fn idle(case: &Case) -> Outcome {
     let (hold_ms, reset_ms) = (case.int("hold_start")?, case.int("reset_at")?);
     case.only_if("queue_idle", true)?;
-    let mut stage = Stage::new(release_of(case)?, 1);
-    let model = stage.model().clone();
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    let model = fixture.model().clone();
     if case.has("ticks") {
         case.must_be("ticks", format!("{} k", model.pull_hold_check_ms))?;
     }
-    stage.store(hold_ms - 60_000, 0, 0..10);
-    stage.start(hold_ms - model.rebalance_min_interval_ms - model.first_pull_delay_ms, OWNER);
-    stage.at(reset_ms, reset(TOPIC, GROUP, Some(0), ResetTarget::Offset(3)));
-    let mut run = stage.run();
+    fixture.store(hold_ms - 60_000, 0, 0..10);
+    fixture.start(hold_ms - model.rebalance_min_interval_ms - model.first_pull_delay_ms, OWNER);
+    fixture.at(reset_ms, reset(TOPIC, GROUP, Some(0), ResetTarget::Offset(3)));
+    let mut run = fixture.run();
     run.until(reset_ms + 60_000)?;
     let (me, queue) = (run.id(OWNER), run.queue(0));
     let answered = run.events.iter().find_map(|(at_ms, event)| match event {

@@ -17,9 +17,9 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, OWNER, ZERO_MS};
 use crate::suite::support::popper::Popper;
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Stage, OWNER, ZERO_MS};
 use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
@@ -56,10 +56,10 @@ fn queue_with(
     max: i64,
     change: impl FnOnce(&mut Model),
 ) -> Result<Run, Trouble> {
-    let mut stage = Stage::new(release_of(case)?, 1);
-    change(stage.model());
-    stage.store(-60_000, 0, 0..count(max)?);
-    let mut run = stage.run();
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    change(fixture.model());
+    fixture.store(-60_000, 0, 0..count(max)?);
+    let mut run = fixture.run();
     run.until(-1)?;
     let queue = run.queue(0);
     run.set_min_offset(queue, min);
@@ -157,11 +157,11 @@ fn clean(case: &Case) -> Outcome {
         None => case.says("deleteWhen") || !case.says("other hour"),
         Some(_) => return Trouble::unsupported("hour"),
     };
-    let mut stage = Stage::new(release_of(case)?, 1);
+    let mut fixture = Fixture::new(release_of(case)?, 1);
     // The cleaner's day: `age_h` hours after the oldest message it is, or is not, the hour.
     let begin_ms = ZERO_MS;
     let now_ms = begin_ms + age_h * HOUR_MS;
-    let model = stage.model();
+    let model = fixture.model();
     model.mapped_file_size_commit_log_bytes = 1;
     model.delete_file_batch_max = case.int_or("batch", model.delete_file_batch_max)?;
     let wanted_h = if hour { model.delete_when_h } else { model.delete_when_h + 6 };
@@ -169,20 +169,20 @@ fn clean(case: &Case) -> Outcome {
     // Nothing is deleted before the case's own run.
     model.file_reserved_time_h = age_h + 1;
     let tick_ms = model.clean_resource_interval_ms;
-    stage.store(0, 0, 0..count(expired)?);
-    stage.store((age_h - 1) * HOUR_MS, 0, count(expired)?..count(files)?);
+    fixture.store(0, 0, 0..count(expired)?);
+    fixture.store((age_h - 1) * HOUR_MS, 0, count(expired)?..count(files)?);
     let at_ms = age_h * HOUR_MS;
     let (name, value) = ("fileReservedTime".to_owned(), reserved_h);
-    stage.at(at_ms - 1, Command::SetConstant { name, value });
+    fixture.at(at_ms - 1, Command::SetConstant { name, value });
     for key in ["disk", "disk_used", "disk_ratio", "disk_used_percent"] {
         if let Some(used) = case.get(key).and_then(Value::as_f64) {
             let percent = if used <= 1.0 { used * 100.0 } else { used };
             let used_percent = percent.round().clamp(0.0, 100.0) as u8;
-            stage.at(at_ms - 1, Command::SetDisk { broker: None, used_percent });
+            fixture.at(at_ms - 1, Command::SetDisk { broker: None, used_percent });
         }
     }
     let runs = case.asked_len("files_after_each_run").unwrap_or(1) as i64;
-    let mut run = stage.run();
+    let mut run = fixture.run();
     run.until(at_ms - 1)?;
     let left = |run: &Run| run.world.brokers[0].store.segments().len() as i64;
     if left(&run) != files {
@@ -204,13 +204,13 @@ fn by_timestamp(case: &Case) -> Outcome {
     }
     case.only_if("where", "TIMESTAMP")?;
     let (found, max) = (case.int("search")?, case.int("max")?);
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.model().offset_zero_in_memory = 0;
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.model().offset_zero_in_memory = 0;
     let wanted_ms = ZERO_MS - 10_000;
-    stage.set(GroupSetting::FromWhere(FromWhere::Timestamp(Some(wanted_ms))));
-    stage.store(-60_000, 0, 0..1);
-    stage.start(0, OWNER);
-    let mut run = stage.run();
+    fixture.set(GroupSetting::FromWhere(FromWhere::Timestamp(Some(wanted_ms))));
+    fixture.store(-60_000, 0, 0..1);
+    fixture.start(0, OWNER);
+    let mut run = fixture.run();
     run.until(-1)?;
     let (topic, retry) = (run.queue(0).topic, run.world.shared.names.groups[0].retry_topic);
     let broker = Rc::make_mut(&mut run.world.brokers[0]);
@@ -249,12 +249,12 @@ fn new_group(case: &Case) -> Outcome {
     };
     let hot = case.flag_or("head_in_memory", true)?;
     let (min, max) = (case.int("min")?, case.int("max")?);
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.model().offset_zero_in_memory = i64::from(hot);
-    stage.set(GroupSetting::FromWhere(from));
-    stage.store(-60_000, 0, 0..count(max)?);
-    stage.start(0, OWNER);
-    let mut run = stage.run();
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.model().offset_zero_in_memory = i64::from(hot);
+    fixture.set(GroupSetting::FromWhere(from));
+    fixture.store(-60_000, 0, 0..count(max)?);
+    fixture.start(0, OWNER);
+    let mut run = fixture.run();
     run.until(-1)?;
     let queue = run.queue(0);
     run.set_min_offset(queue, min);
@@ -280,8 +280,8 @@ fn disk_read(case: &Case) -> Outcome {
     model.total_physical_memory_mib = 0;
     let mut returned = Vec::new();
     for sizes in [&large, &small] {
-        let mut stage = Stage::new(model.version, 1);
-        *stage.model() = model.clone();
+        let mut fixture = Fixture::new(model.version, 1);
+        *fixture.model() = model.clone();
         let body = |bytes: &i64| u32::try_from(*bytes).ok()?.checked_sub(RECORD_OVERHEAD_BYTES);
         let bodies: Option<Vec<u32>> = sizes.iter().map(body).collect();
         let Some(bodies) = bodies else { return Trouble::unsupported("record sizes") };
@@ -289,8 +289,8 @@ fn disk_read(case: &Case) -> Outcome {
             body_bytes,
             ..MessageSpec::new("m", number)
         });
-        stage.store_specs(-1_000, 0, specs.collect());
-        let mut run = stage.run();
+        fixture.store_specs(-1_000, 0, specs.collect());
+        let mut run = fixture.run();
         run.until(0)?;
         let shared = &run.world.shared;
         let read = run.world.brokers[0].read(shared, run.queue(0), 0, requested, &[]);

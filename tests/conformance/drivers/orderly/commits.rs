@@ -9,8 +9,8 @@ use lockstep_sim::protocol::fact::Fact;
 use crate::suite::drivers::orderly::{dead_letters, outcome};
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, Script, OWNER};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Script, Stage, OWNER};
 
 /// Duration of each call, so that calls begin at different instants.
 const CALL_MS: Ms = 10;
@@ -48,8 +48,8 @@ pub(crate) fn results(case: &Case) -> Outcome {
     let repeats = if case.says("again and again") { AGAIN } else { 1 };
     let script: Vec<Listener> =
         listed.iter().copied().cycle().take(listed.len() * repeats).collect();
-    let stage = stage(case, &offsets)?;
-    let (run, turns) = play(&stage, &script)?;
+    let fixture = fixture(case, &offsets)?;
+    let (run, turns) = play(&fixture, &script)?;
     let (queue, first) = (run.queue(0), offsets.first().copied().unwrap_or(0));
     let calls = run.handled(queue);
     let last_failure = script.iter().rposition(|result| failing(*result));
@@ -81,7 +81,7 @@ pub(crate) fn results(case: &Case) -> Outcome {
 }
 
 /// The messages before the case's are consumed first, with autocommit; then its own arrive together.
-fn stage(case: &Case, offsets: &[i64]) -> Result<Stage, Trouble> {
+fn fixture(case: &Case, offsets: &[i64]) -> Result<Fixture, Trouble> {
     let number =
         |offset: i64| u32::try_from(offset).map_err(|_| Trouble::Unsupported("offsets".to_owned()));
     let (Some(&first), Some(&last)) = (offsets.first(), offsets.last()) else {
@@ -91,30 +91,30 @@ fn stage(case: &Case, offsets: &[i64]) -> Result<Stage, Trouble> {
         return Trouble::unsupported("offsets with gaps");
     }
     let (first, end) = (number(first)?, number(last)? + 1);
-    let mut stage = Stage::new(crate::suite::support::version::release_of(case)?, 1);
+    let mut fixture = Fixture::new(crate::suite::support::version::release_of(case)?, 1);
     if case.has("maxReconsumeTimes") {
-        stage.set(GroupSetting::MaxReconsumeTimes(case.number("maxReconsumeTimes")?));
+        fixture.set(GroupSetting::MaxReconsumeTimes(case.number("maxReconsumeTimes")?));
     }
-    stage.set(GroupSetting::BatchMax(u16::try_from(case.int_or("batch", 1)?).unwrap_or(1)));
-    stage.start(-30_000, OWNER);
+    fixture.set(GroupSetting::BatchMax(u16::try_from(case.int_or("batch", 1)?).unwrap_or(1)));
+    fixture.start(-30_000, OWNER);
     if first > 0 {
-        stage.store(-20_000, 0, 0..first);
+        fixture.store(-20_000, 0, 0..first);
     }
     let setting = GroupSetting::AutoCommit(case.flag_or("autoCommit", true)?);
-    let group = crate::suite::support::stage::GROUP.to_owned();
-    stage.at(-10_000, Command::SetGroup { group, setting });
-    stage.script_at(-10_000, Script { handle_ms: Some(CALL_MS), ..Script::default() });
-    stage.store(0, 0, first..end);
-    Ok(stage)
+    let group = crate::suite::support::fixture::GROUP.to_owned();
+    fixture.at(-10_000, Command::SetGroup { group, setting });
+    fixture.script_at(-10_000, Script { handle_ms: Some(CALL_MS), ..Script::default() });
+    fixture.store(0, 0, first..end);
+    Ok(fixture)
 }
 
 /// Plays the results: the run is repeated with one more rule each time, given at the instant at which
 /// the next call begins.
-fn play(stage: &Stage, script: &[Listener]) -> Result<(Run, Vec<Turn>), Trouble> {
-    let mut stage = stage.again();
+fn play(fixture: &Fixture, script: &[Listener]) -> Result<(Run, Vec<Turn>), Trouble> {
+    let mut fixture = fixture.again();
     let mut turns = Vec::new();
     for result in script {
-        let mut run = stage.again().run();
+        let mut run = fixture.again().run();
         let mut start_ms = None;
         run.until(-1)?;
         for _ in 0..=turns.len() {
@@ -126,10 +126,10 @@ fn play(stage: &Stage, script: &[Listener]) -> Result<(Run, Vec<Turn>), Trouble>
         };
         let script =
             Script { outcome: Some(*result), handle_ms: Some(CALL_MS), ..Script::default() };
-        stage.script_at(start_ms, script);
-        turns.push(turn(&stage, start_ms)?);
+        fixture.script_at(start_ms, script);
+        turns.push(turn(&fixture, start_ms)?);
     }
-    let mut last = stage.again().run();
+    let mut last = fixture.again().run();
     last.until(-1)?;
     // Ignore the calls made during set-up.
     last.facts.clear();
@@ -139,8 +139,8 @@ fn play(stage: &Stage, script: &[Listener]) -> Result<(Run, Vec<Turn>), Trouble>
     Ok((last, turns))
 }
 
-fn turn(stage: &Stage, start_ms: Ms) -> Result<Turn, Trouble> {
-    let mut run = stage.again().run();
+fn turn(fixture: &Fixture, start_ms: Ms) -> Result<Turn, Trouble> {
+    let mut run = fixture.again().run();
     run.until(start_ms)?;
     let queue = run.queue(0);
     let taken = |run: &Run| -> Vec<i64> {

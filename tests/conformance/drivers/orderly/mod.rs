@@ -15,8 +15,8 @@ use serde_json::Value;
 use crate::suite::drivers::rebalance::handover;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, Script, OWNER};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Script, Stage, OWNER};
 use crate::suite::support::version::parse;
 use crate::suite::Form;
 
@@ -75,13 +75,13 @@ pub(crate) fn always_suspends(case: &Case) -> Outcome {
     };
     let first_ms = case.int("first_delivery")?;
     let max: i32 = case.number("maxReconsumeTimes")?;
-    let mut stage = Stage::new(version, 1);
-    stage.set(GroupSetting::MaxReconsumeTimes(max));
-    stage.set(GroupSetting::SuspendMs(case.int("suspend_ms")?));
-    stage.script(Script { number: Some(0), outcome: Some(Listener::Later), ..Script::default() });
-    stage.start(first_ms - 30_000, OWNER);
-    stage.store(first_ms, 0, 0..2);
-    let mut run = stage.run();
+    let mut fixture = Fixture::new(version, 1);
+    fixture.set(GroupSetting::MaxReconsumeTimes(max));
+    fixture.set(GroupSetting::SuspendMs(case.int("suspend_ms")?));
+    fixture.script(Script { number: Some(0), outcome: Some(Listener::Later), ..Script::default() });
+    fixture.start(first_ms - 30_000, OWNER);
+    fixture.store(first_ms, 0, 0..2);
+    let mut run = fixture.run();
     run.until(first_ms + 60_000 + i64::from(max.clamp(0, 100)) * 30_000)?;
     let calls = run.handled(run.queue(0));
     let times: Vec<Ms> =
@@ -122,18 +122,18 @@ fn failing_batch(case: &Case) -> Outcome {
         return Trouble::unsupported("a later message that failed more often than an earlier one");
     }
     let size = u16::try_from(batch.len()).unwrap_or(u16::MAX);
-    let mut stage = Stage::new(crate::suite::support::version::release_of(case)?, 1);
-    stage.set(GroupSetting::MaxReconsumeTimes(case.number("maxReconsumeTimes")?));
-    stage.set(GroupSetting::BatchMax(size));
-    stage.script(Script { outcome: Some(Listener::Later), ..Script::default() });
-    stage.start(-30_000, OWNER);
+    let mut fixture = Fixture::new(crate::suite::support::version::release_of(case)?, 1);
+    fixture.set(GroupSetting::MaxReconsumeTimes(case.number("maxReconsumeTimes")?));
+    fixture.set(GroupSetting::BatchMax(size));
+    fixture.script(Script { outcome: Some(Listener::Later), ..Script::default() });
+    fixture.start(-30_000, OWNER);
     // One failure per second; messages with fewer failures arrive later.
     for (offset, times) in &batch {
         let late_ms = if *times == most { 0 } else { (most - times) * 1_000 - 500 };
-        stage.store(late_ms, 0, *offset..offset + 1);
+        fixture.store(late_ms, 0, *offset..offset + 1);
     }
     let fails_ms = most * 1_000;
-    let mut run = stage.run();
+    let mut run = fixture.run();
     run.until(fails_ms + 1_000)?;
     let queue = run.queue(0);
     let calls = run.handled(queue);
@@ -184,14 +184,19 @@ fn directly(case: &Case) -> Outcome {
 
 /// Everything that follows from one result, without the result itself.
 fn consequences(outcome: Listener, auto_commit: bool) -> Result<Vec<String>, Trouble> {
-    let mut stage = Stage::new(Version(5, 3, 3), 1);
-    stage.set(GroupSetting::AutoCommit(auto_commit));
-    stage.set(GroupSetting::MaxReconsumeTimes(2));
+    let mut fixture = Fixture::new(Version(5, 3, 3), 1);
+    fixture.set(GroupSetting::AutoCommit(auto_commit));
+    fixture.set(GroupSetting::MaxReconsumeTimes(2));
     let attempts = Attempts::All;
-    stage.script(Script { number: Some(0), attempts, outcome: Some(outcome), ..Script::default() });
-    stage.start(-30_000, OWNER);
-    stage.store(0, 0, 0..2);
-    let mut run = stage.run();
+    fixture.script(Script {
+        number: Some(0),
+        attempts,
+        outcome: Some(outcome),
+        ..Script::default()
+    });
+    fixture.start(-30_000, OWNER);
+    fixture.store(0, 0, 0..2);
+    let mut run = fixture.run();
     run.until(60_000)?;
     let reported = |(at_ms, fact): &(Ms, Fact)| match fact {
         Fact::HandlingEnded { .. } => None,

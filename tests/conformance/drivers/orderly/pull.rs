@@ -9,8 +9,8 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, Script, OWNER};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Script, Stage, OWNER};
 use crate::suite::support::version::release_of;
 
 /// A pull answer as cases write it.
@@ -31,11 +31,11 @@ fn code(status: PullStatus) -> &'static str {
 pub(crate) fn not_locked(case: &Case) -> Outcome {
     case.only_if("locked", false)?;
     let pull_ms = case.int("pull_at")?;
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.start(-30_000, OWNER);
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.start(-30_000, OWNER);
     // Each message ends a suspended pull and so triggers an iteration.
-    stage.store(pull_ms, 0, 0..1);
-    let mut run = stage.run();
+    fixture.store(pull_ms, 0, 0..1);
+    let mut run = fixture.run();
     run.until(-20_000)?;
     let queue = run.queue(0);
     run.steal_lock(queue);
@@ -61,14 +61,14 @@ pub(crate) fn flow_control(case: &Case) -> Outcome {
     for count in counts {
         let count =
             u32::try_from(count).map_err(|_| Trouble::Unsupported("a count below 0".to_owned()))?;
-        let mut stage = Stage::new(release_of(case)?, 1);
-        let limit = stage.model().pull_threshold_for_queue;
+        let mut fixture = Fixture::new(release_of(case)?, 1);
+        let limit = fixture.model().pull_threshold_for_queue;
         case.must_be("threshold", limit)?;
         case.must_be("pullThresholdForQueue", limit)?;
-        stage.script(Script { handle_ms: Some(3_600_000), ..Script::default() });
-        stage.store(-60_000, 0, 0..count);
-        stage.start(-30_000, OWNER);
-        let mut run = stage.run();
+        fixture.script(Script { handle_ms: Some(3_600_000), ..Script::default() });
+        fixture.store(-60_000, 0, 0..count);
+        fixture.start(-30_000, OWNER);
+        let mut run = fixture.run();
         run.until(0)?;
         let (me, queue) = (run.id(OWNER), run.queue(0));
         let cached = run
@@ -109,16 +109,16 @@ pub(crate) fn attached_offset(case: &Case) -> Outcome {
     let attached = case.int("attached_offset")?;
     case.only_if("evaluations", serde_json::json!(["first", "after wake-up"]))?;
     let count = u32::try_from(attached).unwrap_or(0);
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.store(-60_000, 0, 0..count);
-    stage.start(-30_000, OWNER);
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.store(-60_000, 0, 0..count);
+    fixture.start(-30_000, OWNER);
     let carries = |event: &Event| matches!(event, Event::Arrival { packet: Packet::Pull { commit, .. }, .. } if *commit == attached);
-    let found = stage.again().run().until_before(0, carries)?;
+    let found = fixture.again().run().until_before(0, carries)?;
     let Some(arrives_ms) = found else {
         return Err(Trouble::Wrong("no pull carries the offset".to_owned()));
     };
-    stage.store(arrives_ms + 1, 0, count..count + 1);
-    let mut run = stage.run();
+    fixture.store(arrives_ms + 1, 0, count..count + 1);
+    let mut run = fixture.run();
     run.until_before(0, carries)?;
     let queue = run.queue(0);
     // The broker holds something else each time, so that storing the attached offset shows.
@@ -141,8 +141,8 @@ pub(crate) fn attached_offset(case: &Case) -> Outcome {
 pub(crate) fn held(case: &Case) -> Outcome {
     let hold_ms = case.int("hold_start")?;
     let version = release_of(case)?;
-    let mut stage = Stage::new(version, 1);
-    let model = stage.model().clone();
+    let mut fixture = Fixture::new(version, 1);
+    let model = fixture.model().clone();
     case.must_be("suspend", model.broker_suspend_max_time_ms)?;
     if case.has("ticks") {
         case.must_be("ticks", format!("{} k", model.pull_hold_check_ms))?;
@@ -152,18 +152,18 @@ pub(crate) fn held(case: &Case) -> Outcome {
         .find(|key| case.has(key))
         .map_or(Ok(true), |key| case.flag_or(key, true))?;
     if !matches {
-        stage = Stage::tagged(version, 1, "wanted");
+        fixture = Fixture::tagged(version, 1, "wanted");
     }
-    stage.start(hold_ms - model.rebalance_min_interval_ms - model.first_pull_delay_ms, OWNER);
+    fixture.start(hold_ms - model.rebalance_min_interval_ms - model.first_pull_delay_ms, OWNER);
     let arrives = match case.get("message_arrives") {
         None | Some(Value::Null) => None,
         Some(_) => Some(case.int("message_arrives")?),
     };
     if let Some(at_ms) = arrives {
         let tag = if matches { None } else { Some("other".to_owned()) };
-        stage.store_specs(at_ms, 0, vec![MessageSpec { tag, ..MessageSpec::new("m", 0) }]);
+        fixture.store_specs(at_ms, 0, vec![MessageSpec { tag, ..MessageSpec::new("m", 0) }]);
     }
-    let mut run = stage.run();
+    let mut run = fixture.run();
     run.until(hold_ms + 60_000)?;
     let queue = run.queue(0);
     let held =
@@ -200,12 +200,12 @@ pub(crate) fn held(case: &Case) -> Outcome {
 /// A queue with these messages and no consumer.
 fn stored(case: &Case, messages: Vec<MessageSpec>, tag: Option<&str>) -> Result<Run, Trouble> {
     let version = release_of(case)?;
-    let mut stage = match tag {
-        Some(tag) => Stage::tagged(version, 1, tag),
-        None => Stage::new(version, 1),
+    let mut fixture = match tag {
+        Some(tag) => Fixture::tagged(version, 1, tag),
+        None => Fixture::new(version, 1),
     };
-    stage.store_specs(-1_000, 0, messages);
-    let mut run = stage.run();
+    fixture.store_specs(-1_000, 0, messages);
+    let mut run = fixture.run();
     run.until(0)?;
     Ok(run)
 }

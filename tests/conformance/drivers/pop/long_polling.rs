@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::pop_stage::{Plan, PopRun};
+use crate::suite::support::pop_fixture::{Plan, PopRun};
 use crate::suite::support::version::release_of;
 
 /// Whether a case is about waiting receives.

@@ -13,7 +13,7 @@ use serde_json::{Map, Value};
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::pop_stage::Plan;
+use crate::suite::support::pop_fixture::Plan;
 use crate::suite::support::version::release_of;
 
 /// A pop time that a case calls `T`.

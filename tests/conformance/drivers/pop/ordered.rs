@@ -17,7 +17,7 @@ use serde_json::Value;
 use crate::suite::drivers::pop::{long_polling, order_info};
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::pop_stage::{label, Plan, PopRun};
+use crate::suite::support::pop_fixture::{label, Plan, PopRun};
 use crate::suite::support::version::release_of;
 use crate::suite::Form;
 

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::pop_stage::{Plan, PopRun};
+use crate::suite::support::pop_fixture::{Plan, PopRun};
 use crate::suite::Form;
 
 /// The forms of this area.

@@ -8,8 +8,8 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, Script, JOINER, OWNER};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Script, Stage, JOINER, OWNER};
 use crate::suite::support::version::release_of;
 
 /// Fails unless the instants are `first + period k`, as in `11000 + 1000 k`, from the first on.
@@ -69,34 +69,34 @@ pub(crate) fn joins(case: &Case) -> Outcome {
     let version = release_of(case)?;
     let registers_ms = case.int("B_registers")?;
     let notified_ms = case.int_or("A_notified", registers_ms)?;
-    let mut stage = Stage::new(version, 1);
-    let renewal_ms = stage.model().lock_renewal_initial_delay_ms;
+    let mut fixture = Fixture::new(version, 1);
+    let renewal_ms = fixture.model().lock_renewal_initial_delay_ms;
     let owner = owner_of(case)?;
     let mut busy_until_ms = notified_ms;
-    stage.start(case.int("A_last_renew")? - renewal_ms, OWNER);
-    stage.script(Script { client: Some(JOINER), handle_ms: Some(100), ..Script::default() });
+    fixture.start(case.int("A_last_renew")? - renewal_ms, OWNER);
+    fixture.script(Script { client: Some(JOINER), handle_ms: Some(100), ..Script::default() });
     match owner {
         Owner::Idle => {}
         Owner::Listening(from_ms, to_ms) => {
             busy_until_ms = busy_until_ms.max(to_ms);
-            stage.script(Script {
+            fixture.script(Script {
                 client: Some(OWNER),
                 handle_ms: Some(to_ms - from_ms),
                 ..Script::default()
             });
-            stage.store(from_ms, 0, 0..1);
+            fixture.store(from_ms, 0, 0..1);
         }
         Owner::Cached => {
             let outcome = Some(Result_::Later);
-            stage.script(Script { client: Some(OWNER), outcome, ..Script::default() });
-            stage.store(notified_ms - 300, 0, 0..2);
+            fixture.script(Script { client: Some(OWNER), outcome, ..Script::default() });
+            fixture.store(notified_ms - 300, 0, 0..2);
         }
     }
     if notified_ms > registers_ms {
-        stage.delay_broker(registers_ms, OWNER, notified_ms - registers_ms);
+        fixture.delay_broker(registers_ms, OWNER, notified_ms - registers_ms);
     }
-    stage.start(registers_ms, JOINER);
-    let mut run = stage.run();
+    fixture.start(registers_ms, JOINER);
+    let mut run = fixture.run();
     run.until(busy_until_ms + 100_000)?;
     let notified = run.first(
         registers_ms,
@@ -198,22 +198,22 @@ pub(crate) fn bounce(case: &Case) -> Outcome {
     case.only_if("queue_dropped_and_pending", true)?;
     case.only_if("allocated_back", true)?;
     let last_pull_ms = case.int("last_pull")?;
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.start(last_pull_ms - 10_000, OWNER);
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.start(last_pull_ms - 10_000, OWNER);
     // The call that keeps A from releasing the queue; it ends long before the queue is idle.
     let attempts = Attempts::Only(1);
-    stage.script(Script {
+    fixture.script(Script {
         client: Some(OWNER),
         number: Some(0),
         attempts,
         handle_ms: Some(9_000),
         outcome: None,
     });
-    stage.store(last_pull_ms, 0, 0..1);
-    stage.start(last_pull_ms + 2_000, JOINER);
-    stage.stop(last_pull_ms + 5_000, JOINER, StopKind::Crash);
-    stage.store(last_pull_ms + 30_000, 0, 1..2);
-    let mut run = stage.run();
+    fixture.store(last_pull_ms, 0, 0..1);
+    fixture.start(last_pull_ms + 2_000, JOINER);
+    fixture.stop(last_pull_ms + 5_000, JOINER, StopKind::Crash);
+    fixture.store(last_pull_ms + 30_000, 0, 1..2);
+    let mut run = fixture.run();
     run.until(last_pull_ms + 200_000)?;
     let (a, queue) = (run.id(OWNER), run.queue(0));
     let dropped = run.first(last_pull_ms, |fact| matches!(fact, Fact::QueueDropped { client, queue: q, .. } if *client == a && *q == queue));
@@ -268,26 +268,26 @@ pub(crate) fn late_result(case: &Case) -> Outcome {
     let Some(outcome) = crate::suite::drivers::orderly::outcome(&Value::from(status)) else {
         return Trouble::unsupported(format!("result `{status}`"));
     };
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.set(lockstep_sim::protocol::command::GroupSetting::AutoCommit(
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.set(lockstep_sim::protocol::command::GroupSetting::AutoCommit(
         case.flag_or("autoCommit", true)?,
     ));
     let number = u32::try_from(offset).unwrap_or(0);
     let script = Script { number: Some(number), ..Script::default() };
-    stage.script(Script {
+    fixture.script(Script {
         client: Some(OWNER),
         outcome: Some(outcome),
         handle_ms: Some(to_ms - from_ms),
         ..script
     });
-    stage.script(Script { client: Some(JOINER), handle_ms: Some(10_000_000), ..script });
-    stage.start(dropped_ms - 8_000, OWNER);
-    stage.store(from_ms - 100, 0, 0..number);
-    stage.store(from_ms, 0, number..number + 1);
+    fixture.script(Script { client: Some(JOINER), handle_ms: Some(10_000_000), ..script });
+    fixture.start(dropped_ms - 8_000, OWNER);
+    fixture.store(from_ms - 100, 0, 0..number);
+    fixture.store(from_ms, 0, number..number + 1);
     if dropped {
-        stage.start(dropped_ms, JOINER);
+        fixture.start(dropped_ms, JOINER);
     }
-    let mut run = stage.run();
+    let mut run = fixture.run();
     run.until(to_ms + 100_000)?;
     let (queue, b) = (run.queue(0), run.id(JOINER));
     let drop_at = run

@@ -15,7 +15,7 @@ use crate::suite::drivers::lock::takeover;
 use crate::suite::drivers::routing::queue_ids;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::stage::{Stage, JOINER, OWNER};
+use crate::suite::support::fixture::{Fixture, JOINER, OWNER};
 use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
@@ -61,12 +61,12 @@ fn allocation(case: &Case) -> Outcome {
 /// The queues of a consumer that is missing from the member list because its heartbeats are lost.
 fn stranger(case: &Case) -> Outcome {
     case.only_if("cid", "not in list")?;
-    let mut stage = Stage::with(release_of(case)?, 4, 4, ListenerKind::Concurrent);
-    stage.start(-10_000, OWNER);
+    let mut fixture = Fixture::with(release_of(case)?, 4, 4, ListenerKind::Concurrent);
+    fixture.start(-10_000, OWNER);
     let (from, kind) = (None, PacketKind::Heartbeat);
-    stage.at(0, Command::DropNext { from, to: None, kind, count: 100, noticed: false });
-    stage.start(0, JOINER);
-    let mut run = stage.run();
+    fixture.at(0, Command::DropNext { from, to: None, kind, count: 100, noticed: false });
+    fixture.start(0, JOINER);
+    let mut run = fixture.run();
     run.until(60_000)?;
     let (owner, me) = (run.id(OWNER), run.id(JOINER));
     let unlisted = run.events.iter().any(|(_, event)| {

@@ -7,8 +7,8 @@ use lockstep_sim::protocol::fact::{Fact, LeaveReason, StopKind};
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, Script, OWNER, WAITER};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Script, Stage, OWNER, WAITER};
 use crate::suite::support::version::release_of;
 
 /// Default duration of the first owner's listener call.
@@ -21,24 +21,24 @@ pub(crate) fn stops(case: &Case) -> Outcome {
     let running = case.flag_or("listener_running", true)?;
     let left_ms = case.int_or("listener_remaining_ms", LONG_MS)?;
     let alone = case.flag_or("cache_otherwise_empty", true)?;
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.set(GroupSetting::AwaitTerminationMs(case.int("await_ms")?));
-    stage.script(Script {
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.set(GroupSetting::AwaitTerminationMs(case.int("await_ms")?));
+    fixture.script(Script {
         client: Some(OWNER),
         handle_ms: Some(left_ms + 500),
         ..Script::default()
     });
     // One finished message, so that the consumer has an offset to commit.
-    stage.script(Script { number: Some(0), handle_ms: Some(0), ..Script::default() });
-    stage.store(-5_000, 0, 0..1);
-    stage.script(Script { client: Some(WAITER), handle_ms: Some(60_000), ..Script::default() });
-    stage.start(-10_000, OWNER);
-    stage.start(-8_000, WAITER);
+    fixture.script(Script { number: Some(0), handle_ms: Some(0), ..Script::default() });
+    fixture.store(-5_000, 0, 0..1);
+    fixture.script(Script { client: Some(WAITER), handle_ms: Some(60_000), ..Script::default() });
+    fixture.start(-10_000, OWNER);
+    fixture.start(-8_000, WAITER);
     if running {
-        stage.store(-500, 0, 1..if alone { 2 } else { 4 });
+        fixture.store(-500, 0, 1..if alone { 2 } else { 4 });
     }
-    stage.stop(0, OWNER, StopKind::Clean);
-    let mut run = stage.run();
+    fixture.stop(0, OWNER, StopKind::Clean);
+    let mut run = fixture.run();
     run.until(0)?;
     let owner = run.id(OWNER);
     // New tasks end with the call of `shutdown()`, whatever the listener does.

@@ -10,8 +10,8 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, OWNER};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Stage, OWNER};
 use crate::suite::support::version::{parse, release_of};
 
 /// Duration for which a start is observed.
@@ -29,12 +29,12 @@ fn listener_of(case: &Case) -> Result<ListenerKind, Trouble> {
 pub(crate) fn starts(case: &Case) -> Outcome {
     case.only_if("other_members", 0)?;
     let created_ms = case.int("created_at")?;
-    let mut stage = Stage::with(release_of(case)?, 1, 1, listener_of(case)?);
+    let mut fixture = Fixture::with(release_of(case)?, 1, 1, listener_of(case)?);
     if case.flag_or("backlog", false)? {
-        stage.store(created_ms - 60_000, 0, 0..3);
+        fixture.store(created_ms - 60_000, 0, 0..3);
     }
-    stage.start(created_ms, OWNER);
-    let mut run = stage.run();
+    fixture.start(created_ms, OWNER);
+    let mut run = fixture.run();
     run.until(created_ms + WATCH_MS)?;
     let (me, queue) = (run.id(OWNER), run.queue(0));
     let locked = run.first(created_ms, |fact| {
@@ -85,14 +85,14 @@ impl OldQueue {
         let count =
             |n: i64| u32::try_from(n).map_err(|_| Trouble::Unsupported("offsets".to_owned()));
         let (max, created_ms) = (count(self.max)?, self.created_ms);
-        let mut stage = Stage::with(version, 1, 1, listener);
-        stage.set(GroupSetting::FromWhere(self.from));
-        stage.store(created_ms - 60_000, 0, 0..max);
-        stage.start(created_ms, OWNER);
+        let mut fixture = Fixture::with(version, 1, 1, listener);
+        fixture.set(GroupSetting::FromWhere(self.from));
+        fixture.store(created_ms - 60_000, 0, 0..max);
+        fixture.start(created_ms, OWNER);
         if let Some(at_ms) = later {
-            stage.store(at_ms, 0, max..max + 1);
+            fixture.store(at_ms, 0, max..max + 1);
         }
-        let mut run = stage.run();
+        let mut run = fixture.run();
         run.until(created_ms - 1)?;
         run.set_min_offset(run.queue(0), self.min);
         run.until(created_ms + WATCH_MS)?;

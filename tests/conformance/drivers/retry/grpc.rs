@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::pop_stage::{Plan, PopRun, GROUP};
+use crate::suite::support::pop_fixture::{Plan, PopRun, GROUP};
 use crate::suite::support::version::release_of;
 use crate::suite::Form;
 

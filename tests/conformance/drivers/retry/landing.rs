@@ -11,8 +11,8 @@ use lockstep_sim::protocol::message::Record;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::fixture::{Fixture, Script, GROUP, OWNER};
 use crate::suite::support::run::Run;
-use crate::suite::support::stage::{Script, Stage, GROUP, OWNER};
 use crate::suite::support::version::{release_of, version_of};
 
 const RPC: Rpc = Rpc { token: 1, deadline_ms: Ms::MAX, connection: 0 };
@@ -36,9 +36,9 @@ fn landed(run: &Run) -> Outcome {
 
 /// A run with one stored message, and its record.
 fn with_message(case: &Case) -> Result<(Run, Record), Trouble> {
-    let mut stage = Stage::new(release_of(case)?, 1);
-    stage.store(0, 0, 0..1);
-    let mut run = stage.run();
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    fixture.store(0, 0, 0..1);
+    let mut run = fixture.run();
     run.until(0)?;
     let record = newest_record(&run)?;
     Ok((run, record))
@@ -84,12 +84,12 @@ pub(super) fn orderly_exhausted(case: &Case) -> Outcome {
     if version_of(case, "client")? != version {
         return Trouble::unsupported("different releases of client and broker");
     }
-    let mut stage = Stage::new(version, 1);
-    stage.set(GroupSetting::MaxReconsumeTimes(case.number("maxReconsumeTimes")?));
-    stage.script(Script { outcome: Some(Listener::Later), ..Script::default() });
-    stage.start(-30_000, OWNER);
-    stage.store(0, 0, 0..1);
-    let mut run = stage.run();
+    let mut fixture = Fixture::new(version, 1);
+    fixture.set(GroupSetting::MaxReconsumeTimes(case.number("maxReconsumeTimes")?));
+    fixture.script(Script { outcome: Some(Listener::Later), ..Script::default() });
+    fixture.start(-30_000, OWNER);
+    fixture.store(0, 0, 0..1);
+    let mut run = fixture.run();
     run.until_fact(600_000, |fact| {
         matches!(fact, Fact::MessageScheduled { .. } | Fact::DeadLettered { .. })
     })?;

@@ -13,7 +13,7 @@ use lockstep_sim::protocol::fact::Fact;
 use crate::suite::drivers::orderly;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::stage::{Script, Stage, OWNER};
+use crate::suite::support::fixture::{Fixture, Script, OWNER};
 use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
@@ -37,9 +37,9 @@ fn effective_max(case: &Case) -> Outcome {
     let setting = case.number("maxReconsumeTimes")?;
     let kind =
         if case.says("concurrent") { ListenerKind::Concurrent } else { ListenerKind::Orderly };
-    let mut stage = Stage::with(release_of(case)?, 1, 1, kind);
-    stage.set(GroupSetting::MaxReconsumeTimes(setting));
-    let mut run = stage.run();
+    let mut fixture = Fixture::with(release_of(case)?, 1, 1, kind);
+    fixture.set(GroupSetting::MaxReconsumeTimes(setting));
+    let mut run = fixture.run();
     run.until(0)?;
     let shared = &run.world.shared;
     let max = shared.group(GroupId(0)).effective_max_reconsume_times(&shared.model);
@@ -61,16 +61,16 @@ fn suspends(case: &Case) -> Option<&str> {
 
 /// Interval between the first two attempts of a failing message, with this suspend time.
 fn suspended_ms(case: &Case, asked_ms: i64) -> Result<Option<i64>, Trouble> {
-    let mut stage = Stage::new(release_of(case)?, 1);
-    let model = stage.model();
+    let mut fixture = Fixture::new(release_of(case)?, 1);
+    let model = fixture.model();
     model.suspend_current_queue_time_ms =
         case.int_or("default_ms", model.suspend_current_queue_time_ms)?;
-    stage.set(GroupSetting::SuspendMs(asked_ms));
-    stage.set(GroupSetting::MaxReconsumeTimes(1));
-    stage.script(Script { outcome: Some(Listener::Later), ..Script::default() });
-    stage.start(-30_000, OWNER);
-    stage.store(0, 0, 0..1);
-    let mut run = stage.run();
+    fixture.set(GroupSetting::SuspendMs(asked_ms));
+    fixture.set(GroupSetting::MaxReconsumeTimes(1));
+    fixture.script(Script { outcome: Some(Listener::Later), ..Script::default() });
+    fixture.start(-30_000, OWNER);
+    fixture.store(0, 0, 0..1);
+    let mut run = fixture.run();
     run.until(60_000)?;
     let calls = run.handled(run.queue(0));
     Ok(calls.windows(2).next().map(|pair| pair[1].from_ms - pair[0].from_ms))
@@ -99,12 +99,12 @@ fn concurrent_schedule(case: &Case) -> Outcome {
     let version = if case.has("mode") { Version(4, 9, 8) } else { release_of(case)? };
     let setting = i32::try_from(case.int_or("maxReconsumeTimes", -1)?).unwrap_or(i32::MAX);
     let first_ms = case.int_or("first_delivery", 0)?;
-    let mut stage = Stage::with(version, 1, 1, ListenerKind::Concurrent);
-    stage.set(GroupSetting::MaxReconsumeTimes(setting));
-    stage.script(Script { outcome: Some(Listener::Later), ..Script::default() });
-    stage.start(first_ms - 30_000, OWNER);
-    stage.store(first_ms, 0, 0..1);
-    let mut run = stage.run();
+    let mut fixture = Fixture::with(version, 1, 1, ListenerKind::Concurrent);
+    fixture.set(GroupSetting::MaxReconsumeTimes(setting));
+    fixture.script(Script { outcome: Some(Listener::Later), ..Script::default() });
+    fixture.start(first_ms - 30_000, OWNER);
+    fixture.store(first_ms, 0, 0..1);
+    let mut run = fixture.run();
     run.until(first_ms + 100_000_000)?;
     let started = run.all(|fact| matches!(fact, Fact::HandlingStarted { .. }));
     let times: Vec<i64> = started.iter().map(|ms| ms / 1_000).collect();
@@ -135,18 +135,18 @@ fn concurrent_schedule(case: &Case) -> Outcome {
 /// Time of the local retry after a concurrent consumer's send-back fails.
 fn send_back_fails(case: &Case) -> Outcome {
     case.only_if("mode", "concurrent")?;
-    let mut stage = Stage::with(release_of(case)?, 1, 1, ListenerKind::Concurrent);
+    let mut fixture = Fixture::with(release_of(case)?, 1, 1, ListenerKind::Concurrent);
     let script =
         Script { outcome: Some(Listener::Later), handle_ms: Some(100), ..Script::default() };
-    stage.script(script);
-    stage.start(-30_000, OWNER);
-    stage.store(0, 0, 0..1);
+    fixture.script(script);
+    fixture.start(-30_000, OWNER);
+    fixture.store(0, 0, 0..1);
     // The broker is gone while the listener works, so that the send-back is refused.
-    stage.at(
+    fixture.at(
         50,
         Command::StopBroker { broker: None, how: lockstep_sim::protocol::fact::BrokerStop::Clean },
     );
-    let mut run = stage.run();
+    let mut run = fixture.run();
     run.until(60_000)?;
     let failed = run.first(0, |fact| matches!(fact, Fact::SendBackFailed { .. }));
     let again = run.handled(run.queue(0)).get(1).map(|call| call.from_ms);

@@ -8,7 +8,7 @@ use serde_json::json;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::pop_stage::Plan;
+use crate::suite::support::pop_fixture::Plan;
 
 /// The wait of broker and proxy after so many failures.
 pub(crate) fn server_wait(case: &Case) -> Outcome {

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::fact::{Fact, SendFailure};
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::stage::{Stage, OWNER, TOPIC};
+use crate::suite::support::fixture::{Fixture, OWNER, TOPIC};
 use crate::suite::support::version::{parse, release_of};
 
 /// Runs `accepts` on the case's release and on each release that an expected key names.
@@ -34,9 +34,9 @@ pub(crate) fn send(case: &Case) -> Outcome {
 fn accepts_send(case: &Case, version: Version) -> Result<bool, Trouble> {
     let id: u16 = case.number("queue_id")?;
     let (read, write) = (case.number("read")?, case.number("write")?);
-    let mut stage = Stage::with(version, read, write, ListenerKind::Orderly);
-    stage.store(0, id, 0..1);
-    let mut run = stage.run();
+    let mut fixture = Fixture::with(version, read, write, ListenerKind::Orderly);
+    fixture.store(0, id, 0..1);
+    let mut run = fixture.run();
     run.until(10_000)?;
     let stored =
         run.any(|fact| matches!(fact, Fact::SendCompleted { queue, .. } if queue.id == id));
@@ -53,17 +53,17 @@ pub(crate) fn pull(case: &Case) -> Outcome {
 fn accepts_pull(case: &Case, version: Version) -> Result<bool, Trouble> {
     let id: u16 = case.number("queue_id")?;
     let (read, write): (u16, u16) = (case.number("read")?, case.number("write")?);
-    let mut stage = Stage::with(version, read.max(id + 1), write, ListenerKind::Orderly);
-    stage.start(-10_000, OWNER);
-    stage.at(
+    let mut fixture = Fixture::with(version, read.max(id + 1), write, ListenerKind::Orderly);
+    fixture.start(-10_000, OWNER);
+    fixture.at(
         0,
         Command::UpdateTopic { name: TOPIC.to_owned(), read_queues: read, write_queues: write },
     );
     if id < read.max(write) {
         // Ends the suspended pull, so that the next one is sent now.
-        stage.store(1, id, 0..1);
+        fixture.store(1, id, 0..1);
     }
-    let mut run = stage.run();
+    let mut run = fixture.run();
     run.until(30_000)?;
     let queue = run.queue(id);
     let refused = run.events.iter().any(|(_, event)| {
@@ -104,13 +104,13 @@ pub(crate) fn propagation(case: &Case) -> Outcome {
             None => Ok(otherwise),
         };
     let (before, after) = (count(["read_before", "from"], 4)?, count(["read_after", "to"], 8)?);
-    let mut stage = Stage::new(release_of(case)?, before);
-    stage.start(created_ms, OWNER);
-    stage.at(
+    let mut fixture = Fixture::new(release_of(case)?, before);
+    fixture.start(created_ms, OWNER);
+    fixture.at(
         changed_ms,
         Command::UpdateTopic { name: TOPIC.to_owned(), read_queues: after, write_queues: after },
     );
-    let mut run = stage.run();
+    let mut run = fixture.run();
     run.until(changed_ms + 120_000)?;
     let (me, new) = (run.id(OWNER), run.queue(before));
     let poll = run

@@ -1,7 +1,7 @@
 //! POP consumption and the gRPC clients, with RocketMQ's default timings.
 
+mod fixture;
 mod grpc;
 mod order;
 mod send;
-mod stage;
 mod wake;

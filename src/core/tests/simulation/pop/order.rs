@@ -4,25 +4,25 @@ use lockstep_sim::base::ids::{AttemptId, GroupId};
 use lockstep_sim::model::{Blocking, Model, Version};
 use lockstep_sim::protocol::pop::{AckResult, PopCommand, PopFact, PopSetting};
 
-use super::stage::{command, group, Stage};
+use super::fixture::{command, group, Fixture};
 
 fn two_queues() -> Vec<(i64, lockstep_sim::protocol::command::Command)> {
-    let mut more = Stage::messages(0, 0, &[("a", 1), ("a", 2)]);
-    more.extend(Stage::messages(0, 1, &[("b", 1), ("b", 2), ("b", 3)]));
+    let mut more = Fixture::messages(0, 0, &[("a", 1), ("a", 2)]);
+    more.extend(Fixture::messages(0, 1, &[("b", 1), ("b", 2), ("b", 3)]));
     more
 }
 
 fn pops_from(r: i64) -> (Vec<String>, usize) {
     let mut model = Model::of(Version(5, 3, 3));
     model.pop_start_random = r;
-    let mut stage = Stage::new(model, 2, two_queues());
-    stage.until(10);
-    stage.pop_at(20, |p| p.max = 4);
-    stage.until(20);
-    let first = stage.labels();
-    stage.pop_at(30, |p| p.max = 4);
-    stage.until(30);
-    (first.clone(), stage.labels().len() - first.len())
+    let mut fixture = Fixture::new(model, 2, two_queues());
+    fixture.until(10);
+    fixture.pop_at(20, |p| p.max = 4);
+    fixture.until(20);
+    let first = fixture.labels();
+    fixture.pop_at(30, |p| p.max = 4);
+    fixture.until(30);
+    (first.clone(), fixture.labels().len() - first.len())
 }
 
 #[test]
@@ -34,114 +34,115 @@ fn one_response_collects_from_each_queue_and_blocks_it() {
 
 #[test]
 fn an_unfinished_message_blocks_the_whole_queue() {
-    let more = Stage::messages(0, 0, &[("a", 1), ("d", 1), ("a", 2)]);
-    let mut stage = Stage::newest(1, more);
-    stage.until(10);
-    stage.pop_at(20, |p| p.max = 1);
-    stage.pop_at(30, |p| p.max = 1);
-    stage.until(40);
-    assert_eq!(stage.labels(), ["a1"]);
+    let more = Fixture::messages(0, 0, &[("a", 1), ("d", 1), ("a", 2)]);
+    let mut fixture = Fixture::newest(1, more);
+    fixture.until(10);
+    fixture.pop_at(20, |p| p.max = 1);
+    fixture.pop_at(30, |p| p.max = 1);
+    fixture.until(40);
+    assert_eq!(fixture.labels(), ["a1"]);
     let blocked =
         |f: &PopFact| matches!(f, PopFact::PopBlocked { offset: 0, until_ms: 30_020, .. });
-    assert_eq!(stage.when(blocked), [30]);
+    assert_eq!(fixture.when(blocked), [30]);
 }
 
 #[test]
 fn articles_model_blocks_only_the_message_group() {
     let model = Model { blocking: Blocking::MessageGroup, ..Model::of(Version(5, 3, 3)) };
-    let more = Stage::messages(0, 0, &[("a", 1), ("d", 1), ("a", 2), ("d", 2)]);
-    let mut stage = Stage::new(model, 1, more);
-    stage.until(10);
-    stage.pop_at(20, |p| p.max = 1);
-    stage.pop_at(30, |p| p.max = 32);
-    stage.until(40);
-    assert_eq!(stage.labels(), ["a1", "d1", "d2"]);
-    let d1 = stage.handle(0, 1);
-    stage.settle_at(50, d1, None);
-    stage.until(50);
-    assert_eq!(stage.committed(0), Some(0));
-    let a1 = stage.handle(0, 0);
-    stage.settle_at(60, a1, None);
-    stage.pop_at(60, |p| p.max = 32);
-    stage.until(60);
-    assert_eq!((stage.committed(0), stage.labels().last().unwrap().as_str()), (Some(2), "a2"));
+    let more = Fixture::messages(0, 0, &[("a", 1), ("d", 1), ("a", 2), ("d", 2)]);
+    let mut fixture = Fixture::new(model, 1, more);
+    fixture.until(10);
+    fixture.pop_at(20, |p| p.max = 1);
+    fixture.pop_at(30, |p| p.max = 32);
+    fixture.until(40);
+    assert_eq!(fixture.labels(), ["a1", "d1", "d2"]);
+    let d1 = fixture.handle(0, 1);
+    fixture.settle_at(50, d1, None);
+    fixture.until(50);
+    assert_eq!(fixture.committed(0), Some(0));
+    let a1 = fixture.handle(0, 0);
+    fixture.settle_at(60, a1, None);
+    fixture.pop_at(60, |p| p.max = 32);
+    fixture.until(60);
+    assert_eq!((fixture.committed(0), fixture.labels().last().unwrap().as_str()), (Some(2), "a2"));
 }
 
 #[test]
 fn acknowledged_message_after_an_open_one_is_redelivered() {
-    let more = Stage::messages(0, 0, &[("a", 0), ("a", 1), ("a", 2), ("a", 3)]);
-    let mut stage = Stage::newest(1, more);
-    stage.until(10);
-    stage.pop_at(100, |p| (p.max, p.invisible_ms) = (3, 10_000));
-    stage.until(100);
-    let (first, third) = (stage.handle(0, 0), stage.handle(0, 2));
-    stage.settle_at(200, first, None);
-    stage.settle_at(210, third, None);
-    stage.pop_at(10_099, |p| p.max = 3);
-    stage.pop_at(10_100, |p| p.max = 3);
-    stage.until(10_100);
+    let more = Fixture::messages(0, 0, &[("a", 0), ("a", 1), ("a", 2), ("a", 3)]);
+    let mut fixture = Fixture::newest(1, more);
+    fixture.until(10);
+    fixture.pop_at(100, |p| (p.max, p.invisible_ms) = (3, 10_000));
+    fixture.until(100);
+    let (first, third) = (fixture.handle(0, 0), fixture.handle(0, 2));
+    fixture.settle_at(200, first, None);
+    fixture.settle_at(210, third, None);
+    fixture.pop_at(10_099, |p| p.max = 3);
+    fixture.pop_at(10_100, |p| p.max = 3);
+    fixture.until(10_100);
     let again: Vec<(String, u16)> =
-        stage.popped().into_iter().skip(3).map(|(_, label, attempt)| (label, attempt)).collect();
+        fixture.popped().into_iter().skip(3).map(|(_, label, attempt)| (label, attempt)).collect();
     assert_eq!(again, [("a1".to_owned(), 2), ("a2".to_owned(), 2), ("a3".to_owned(), 1)]);
     // A late acknowledgement of the first delivery changes nothing.
-    stage.settle_at(10_200, third, None);
-    stage.until(10_200);
+    fixture.settle_at(10_200, third, None);
+    fixture.until(10_200);
     let late = |f: &PopFact| matches!(f, PopFact::Acked { result: AckResult::Nothing, .. });
-    assert_eq!(stage.when(late), [10_200]);
+    assert_eq!(fixture.when(late), [10_200]);
 }
 
 #[test]
 fn repeated_attempt_id_is_served_without_counting() {
-    let mut stage = Stage::newest(1, Stage::messages(0, 0, &[("a", 0)]));
-    stage.until(10);
+    let mut fixture = Fixture::newest(1, Fixture::messages(0, 0, &[("a", 0)]));
+    fixture.until(10);
     let pops = [(0, None), (10_000, Some(1)), (10_001, Some(1)), (20_001, Some(2))];
     let more = [(20_002, Some(2)), (30_002, None)];
     for (t, attempt) in pops.into_iter().chain(more) {
-        stage.pop_at(1_000 + t, |p| {
+        fixture.pop_at(1_000 + t, |p| {
             (p.max, p.invisible_ms, p.attempt) = (1, 10_000, attempt.map(AttemptId));
         });
     }
-    stage.until(50_000);
-    let counts: Vec<u16> = stage.popped().into_iter().map(|(_, _, attempt)| attempt - 1).collect();
+    fixture.until(50_000);
+    let counts: Vec<u16> =
+        fixture.popped().into_iter().map(|(_, _, attempt)| attempt - 1).collect();
     assert_eq!(counts, [0, 1, 1, 2, 2, 3]);
 }
 
 #[test]
 fn a_corrected_start_is_written_back_until_the_first_acknowledgement() {
     let labels: Vec<(&str, u32)> = (0..20).map(|n| ("a", n)).collect();
-    let mut stage = Stage::newest(1, Stage::messages(0, 0, &labels));
-    stage.until(10);
-    let queue = stage.queue(0);
-    let broker = std::rc::Rc::make_mut(&mut stage.world.brokers[0]);
+    let mut fixture = Fixture::newest(1, Fixture::messages(0, 0, &labels));
+    fixture.until(10);
+    let queue = fixture.queue(0);
+    let broker = std::rc::Rc::make_mut(&mut fixture.world.brokers[0]);
     broker.store.set_min_offset(queue, 10);
     broker.offsets.insert((GroupId(0), queue), 5);
-    stage.pop_at(20, |p| p.max = 3);
-    stage.until(20);
-    assert_eq!(stage.labels(), ["a10", "a11", "a12"]);
-    assert_eq!(stage.committed(0), Some(5));
-    let first = stage.handle(0, 10);
-    stage.settle_at(30, first, None);
-    stage.until(30);
-    assert_eq!(stage.committed(0), Some(11));
+    fixture.pop_at(20, |p| p.max = 3);
+    fixture.until(20);
+    assert_eq!(fixture.labels(), ["a10", "a11", "a12"]);
+    assert_eq!(fixture.committed(0), Some(5));
+    let first = fixture.handle(0, 10);
+    fixture.settle_at(30, first, None);
+    fixture.until(30);
+    assert_eq!(fixture.committed(0), Some(11));
 }
 
 #[test]
 fn illegal_acknowledgements_have_distinct_codes() {
     let labels: Vec<(&str, u32)> = (0..20).map(|n| ("a", n)).collect();
-    let mut stage = Stage::newest(1, Stage::messages(0, 0, &labels));
-    stage.until(10);
-    stage.pop_at(20, |p| p.max = 2);
-    stage.until(20);
-    let popped = stage.handle(0, 0);
+    let mut fixture = Fixture::newest(1, Fixture::messages(0, 0, &labels));
+    fixture.until(10);
+    fixture.pop_at(20, |p| p.max = 2);
+    fixture.until(20);
+    let popped = fixture.handle(0, 0);
     let at = |offset| lockstep_sim::protocol::pop_packet::Handle { offset, ..popped };
-    stage.settle_at(30, at(15), None);
-    stage.settle_at(31, at(21), None);
-    stage.settle_at(32, at(0), None);
-    stage.settle_at(33, at(0), None);
+    fixture.settle_at(30, at(15), None);
+    fixture.settle_at(31, at(21), None);
+    fixture.settle_at(32, at(0), None);
+    fixture.settle_at(33, at(0), None);
     let queue = lockstep_sim::base::ids::MessageQueue { id: 1, ..popped.queue };
-    stage.settle_at(34, lockstep_sim::protocol::pop_packet::Handle { queue, ..popped }, None);
-    stage.until(40);
-    let results: Vec<AckResult> = stage
+    fixture.settle_at(34, lockstep_sim::protocol::pop_packet::Handle { queue, ..popped }, None);
+    fixture.until(40);
+    let results: Vec<AckResult> = fixture
         .facts
         .iter()
         .filter_map(|(_, fact)| match fact {
@@ -161,20 +162,20 @@ fn illegal_acknowledgements_have_distinct_codes() {
 
 #[test]
 fn unordered_pop_does_not_block_and_retries_by_copy() {
-    let mut more = Stage::messages(0, 0, &[("a", 0), ("a", 1)]);
+    let mut more = Fixture::messages(0, 0, &[("a", 0), ("a", 1)]);
     more.push(group(PopSetting::Orderly(false)));
-    let mut stage = Stage::newest(1, more);
-    stage.until(10);
-    stage.pop_at(1_000, |p| (p.max, p.ordered, p.invisible_ms) = (1, false, 20_000));
-    stage.pop_at(1_001, |p| (p.max, p.ordered, p.invisible_ms) = (1, false, 90_000));
-    stage.until(30_000);
-    assert_eq!(stage.labels(), ["a0", "a1"]);
-    let revived = stage.when(|f| matches!(f, PopFact::Revived { .. }));
+    let mut fixture = Fixture::newest(1, more);
+    fixture.until(10);
+    fixture.pop_at(1_000, |p| (p.max, p.ordered, p.invisible_ms) = (1, false, 20_000));
+    fixture.pop_at(1_001, |p| (p.max, p.ordered, p.invisible_ms) = (1, false, 90_000));
+    fixture.until(30_000);
+    assert_eq!(fixture.labels(), ["a0", "a1"]);
+    let revived = fixture.when(|f| matches!(f, PopFact::Revived { .. }));
     assert_eq!(revived, [23_100]);
-    stage.pop_at(40_000, |p| p.ordered = false);
-    stage.until(40_000);
+    fixture.pop_at(40_000, |p| p.ordered = false);
+    fixture.until(40_000);
     assert_eq!(
-        stage.popped().last().map(|(_, label, n)| (label.clone(), *n)),
+        fixture.popped().last().map(|(_, label, n)| (label.clone(), *n)),
         Some(("a0".into(), 2))
     );
 }
@@ -183,24 +184,24 @@ fn unordered_pop_does_not_block_and_retries_by_copy() {
 fn crash_restores_the_last_persisted_records() {
     use lockstep_sim::protocol::command::Command;
     use lockstep_sim::protocol::fact::BrokerStop;
-    let mut more = Stage::messages(0, 0, &[("a", 0), ("a", 1)]);
+    let mut more = Fixture::messages(0, 0, &[("a", 0), ("a", 1)]);
     more.push((15_000, Command::StopBroker { broker: None, how: BrokerStop::Crash }));
     more.push((16_000, Command::StartBroker { broker: None }));
-    let mut stage = Stage::newest(1, more);
-    stage.until(10);
-    stage.pop_at(1_000, |p| (p.max, p.invisible_ms) = (1, 30_000));
-    stage.until(1_000);
-    let first = stage.handle(0, 0);
-    stage.settle_at(12_000, first, None);
-    stage.until(17_000);
+    let mut fixture = Fixture::newest(1, more);
+    fixture.until(10);
+    fixture.pop_at(1_000, |p| (p.max, p.invisible_ms) = (1, 30_000));
+    fixture.until(1_000);
+    let first = fixture.handle(0, 0);
+    fixture.settle_at(12_000, first, None);
+    fixture.until(17_000);
     // The file written at 10 000 lacks the acknowledgement at 12 000; the offset file due at 15 000
     // was not written.
-    stage.pop_at(18_000, |p| p.max = 1);
-    stage.until(18_000);
-    assert_eq!(stage.labels(), ["a0"]);
-    stage.pop_at(31_000, |p| p.max = 1);
-    stage.until(31_000);
-    assert_eq!(stage.labels(), ["a0", "a0"]);
+    fixture.pop_at(18_000, |p| p.max = 1);
+    fixture.until(18_000);
+    assert_eq!(fixture.labels(), ["a0"]);
+    fixture.pop_at(31_000, |p| p.max = 1);
+    fixture.until(31_000);
+    assert_eq!(fixture.labels(), ["a0", "a0"]);
 }
 
 #[test]
@@ -208,9 +209,9 @@ fn pop_commands_are_refused_in_4_x() {
     let kind = lockstep_sim::protocol::pop::GrpcKind::Push;
     let (name, threads) = ("c".to_owned(), None);
     let start = PopCommand::Start { name, group: "G".into(), kind, threads };
-    let mut stage = Stage::new(Model::of(Version(4, 9, 8)), 1, vec![command(5, start)]);
-    while stage.world.step(&stage.journal) {}
-    let refused = stage.world.refusal(3);
+    let mut fixture = Fixture::new(Model::of(Version(4, 9, 8)), 1, vec![command(5, start)]);
+    while fixture.world.step(&fixture.journal) {}
+    let refused = fixture.world.refusal(3);
     assert_eq!(
         refused,
         Some(&lockstep_sim::protocol::command::Refusal::NotInThisVersion {
@@ -221,24 +222,24 @@ fn pop_commands_are_refused_in_4_x() {
 }
 
 /// A classic orderly consumer on one queue with messages of two groups; a1 fails twice.
-fn classic(blocking: Blocking) -> Stage {
+fn classic(blocking: Blocking) -> Fixture {
     use lockstep_sim::protocol::command::{Attempts, Command};
     let model = Model { blocking, ..Model::of(Version(5, 3, 3)) };
-    let mut more = Stage::messages(0, 0, &[("a", 1), ("d", 1), ("a", 2), ("d", 2)]);
+    let mut more = Fixture::messages(0, 0, &[("a", 1), ("d", 1), ("a", 2), ("d", 2)]);
     let later = lockstep_sim::base::listener::Outcome::Later;
-    more.push(super::stage::handle("a", 1, Attempts::First(2), later));
+    more.push(super::fixture::handle("a", 1, Attempts::First(2), later));
     let (name, threads) = ("c1".to_owned(), None);
     more.push((1_000, Command::StartConsumer { name, group: "G".into(), threads }));
-    more.extend(Stage::messages(3_000, 0, &[("a", 3), ("d", 3)]));
-    let mut stage = Stage::new(model, 1, more);
-    stage.until(20_000);
-    stage
+    more.extend(Fixture::messages(3_000, 0, &[("a", 3), ("d", 3)]));
+    let mut fixture = Fixture::new(model, 1, more);
+    fixture.until(20_000);
+    fixture
 }
 
 #[test]
 fn the_classic_client_suspends_the_queue_or_only_the_group() {
-    let of = |stage: &Stage| -> Vec<(i64, String)> {
-        stage.calls().into_iter().map(|(at_ms, label, _)| (at_ms, label)).collect()
+    let of = |fixture: &Fixture| -> Vec<(i64, String)> {
+        fixture.calls().into_iter().map(|(at_ms, label, _)| (at_ms, label)).collect()
     };
     let own = |calls: &[(i64, &str)]| -> Vec<(i64, String)> {
         calls.iter().map(|(at_ms, label)| (*at_ms, (*label).to_owned())).collect()
@@ -267,8 +268,8 @@ fn the_classic_client_suspends_the_queue_or_only_the_group() {
         (4_500, "a3"),
     ];
     assert_eq!(of(&group), own(&expected));
-    for stage in [queue, group] {
-        let client = stage.world.clients[0].classic().unwrap();
+    for fixture in [queue, group] {
+        let client = fixture.world.clients[0].classic().unwrap();
         assert_eq!(client.offsets.values().copied().collect::<Vec<_>>(), [6, 0]);
     }
 }

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::pop_packet::GrpcCode;
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::rules::routing::Sdk;
 
-use super::stage::{command, Stage, TOPIC};
+use super::fixture::{command, Fixture, TOPIC};
 
 fn producer() -> (i64, Command) {
     let create = Command::CreateProducer {
@@ -33,12 +33,12 @@ fn named(series: &str, key: Option<&str>) -> (i64, Command) {
     (0, Command::NameMessageGroup { series: series.into(), key })
 }
 
-fn failures(stage: &Stage) -> Vec<SendFailure> {
+fn failures(fixture: &Fixture) -> Vec<SendFailure> {
     let of = |(_, fact): &(i64, Fact)| match fact {
         Fact::SendFailed { reason, .. } => Some(*reason),
         _ => None,
     };
-    stage.facts.iter().filter_map(of).collect()
+    fixture.facts.iter().filter_map(of).collect()
 }
 
 #[test]
@@ -49,13 +49,13 @@ fn the_sdk_picks_an_endpoint_and_the_proxy_the_queue() {
         vec![producer(), set(ProducerSetting::Sdk(sdk)), key, send(10, vec![message])]
     };
     let chosen = |sdk| {
-        let mut stage = Stage::newest(4, more(sdk));
-        stage.until(100);
-        let endpoint = stage.facts.iter().find_map(|(_, fact)| match fact {
+        let mut fixture = Fixture::newest(4, more(sdk));
+        fixture.until(100);
+        let endpoint = fixture.facts.iter().find_map(|(_, fact)| match fact {
             Fact::Pop(PopFact::EndpointChosen { queue, .. }) => Some(queue.id),
             _ => None,
         });
-        let stored = stage.facts.iter().find_map(|(_, fact)| match fact {
+        let stored = fixture.facts.iter().find_map(|(_, fact)| match fact {
             Fact::MessageStored { queue, .. } => Some(queue.id),
             _ => None,
         });
@@ -70,35 +70,35 @@ fn the_sdk_picks_an_endpoint_and_the_proxy_the_queue() {
 fn the_sdk_refuses_a_wrong_type_before_the_proxy_does() {
     let message = MessageSpec::new("n", 1);
     let plain = vec![producer(), named("n", None), send(10, vec![message.clone()])];
-    let mut stage = Stage::newest(4, plain.clone());
-    stage.until(100);
+    let mut fixture = Fixture::newest(4, plain.clone());
+    fixture.until(100);
     let expected = Some(TopicType::Fifo);
     let actual = TopicType::Normal;
     let by = TypeCheck::Sdk;
-    assert_eq!(failures(&stage), [SendFailure::TypeConflict { expected, actual, by }]);
+    assert_eq!(failures(&fixture), [SendFailure::TypeConflict { expected, actual, by }]);
     let mut unchecked = plain;
     unchecked.push(set(ProducerSetting::ChecksTypes(false)));
     // The sort is stable, so the settings precede the send.
-    let mut stage = Stage::newest(4, unchecked);
-    stage.until(100);
+    let mut fixture = Fixture::newest(4, unchecked);
+    fixture.until(100);
     let by = TypeCheck::Proxy;
-    assert_eq!(failures(&stage), [SendFailure::TypeConflict { expected, actual, by }]);
-    let attempts = stage.when(|f| matches!(f, PopFact::EndpointChosen { .. }));
+    assert_eq!(failures(&fixture), [SendFailure::TypeConflict { expected, actual, by }]);
+    let attempts = fixture.when(|f| matches!(f, PopFact::EndpointChosen { .. }));
     assert_eq!(attempts, [10, 10, 10]);
 }
 
 #[test]
 fn the_remoting_port_checks_types_and_the_broker_does_not() {
     let classic = |through_proxy: bool| {
-        let mut more = Stage::messages(10, 0, &[("n", 1)]);
+        let mut more = Fixture::messages(10, 0, &[("n", 1)]);
         more.push(named("n", None));
         if through_proxy {
             let (party, proxy) = ("to-0-10".to_owned(), "proxy".to_owned());
             more.push(command(0, PopCommand::UseProxy { party, proxy }));
         }
-        let mut stage = Stage::newest(1, more);
-        stage.until(100);
-        failures(&stage)
+        let mut fixture = Fixture::newest(1, more);
+        fixture.until(100);
+        failures(&fixture)
     };
     assert_eq!(classic(false), []);
     let (expected, actual) = (Some(TopicType::Fifo), TopicType::Normal);
@@ -109,18 +109,18 @@ fn the_remoting_port_checks_types_and_the_broker_does_not() {
 #[test]
 fn message_group_and_delay_are_mutually_exclusive() {
     let message = MessageSpec { timer_delay_ms: 5_000, ..MessageSpec::new("A", 1) };
-    let mut stage = Stage::newest(4, vec![producer(), send(10, vec![message])]);
-    stage.until(100);
-    assert_eq!(failures(&stage), [SendFailure::GroupWithDelay]);
+    let mut fixture = Fixture::newest(4, vec![producer(), send(10, vec![message])]);
+    fixture.until(100);
+    assert_eq!(failures(&fixture), [SendFailure::GroupWithDelay]);
 }
 
 #[test]
 fn groups_of_64_bytes_are_refused() {
     let long = "x".repeat(64);
     let more = vec![producer(), named("A", Some(&long)), send(10, vec![MessageSpec::new("A", 1)])];
-    let mut stage = Stage::newest(4, more);
-    stage.until(100);
-    assert_eq!(failures(&stage), [SendFailure::Grpc(GrpcCode::IllegalMessageGroup)]);
+    let mut fixture = Fixture::newest(4, more);
+    fixture.until(100);
+    assert_eq!(failures(&fixture), [SendFailure::Grpc(GrpcCode::IllegalMessageGroup)]);
 }
 
 #[test]
@@ -139,13 +139,13 @@ fn two_messages_in_one_request_lose_the_groups_queue() {
             together(20),
             together(30),
         ];
-        let mut stage = Stage::newest(4, more);
-        stage.until(100);
+        let mut fixture = Fixture::newest(4, more);
+        fixture.until(100);
         let of = |(_, fact): &(i64, Fact)| match fact {
             Fact::MessageStored { queue, .. } => Some(queue.id),
             _ => None,
         };
-        stage.facts.iter().filter_map(of).collect::<Vec<u16>>()
+        fixture.facts.iter().filter_map(of).collect::<Vec<u16>>()
     };
     let legacy = stored(0);
     assert_eq!(legacy.len(), 6);
@@ -163,10 +163,10 @@ fn a_throttled_send_waits_longer_each_time() {
         code: Some(GrpcCode::TooManyRequests),
     };
     let more = vec![producer(), command(0, fail), send(10, vec![MessageSpec::new("A", 1)])];
-    let mut stage = Stage::newest(4, more);
-    stage.until(1_000);
-    assert_eq!(stage.when(|f| matches!(f, PopFact::EndpointChosen { .. })), [10, 30, 70]);
-    assert_eq!(failures(&stage), [SendFailure::Grpc(GrpcCode::TooManyRequests)]);
+    let mut fixture = Fixture::newest(4, more);
+    fixture.until(1_000);
+    assert_eq!(fixture.when(|f| matches!(f, PopFact::EndpointChosen { .. })), [10, 30, 70]);
+    assert_eq!(failures(&fixture), [SendFailure::Grpc(GrpcCode::TooManyRequests)]);
 }
 
 #[test]
@@ -182,13 +182,13 @@ fn proxy_route_is_stale_for_one_request() {
         send(20_011, one(2)),
         send(20_012, one(3)),
     ];
-    let mut stage = Stage::newest(4, more);
-    stage.until(30_000);
+    let mut fixture = Fixture::newest(4, more);
+    fixture.until(30_000);
     let of = |(_, fact): &(i64, Fact)| match fact {
         Fact::MessageStored { queue, .. } => Some(queue.id),
         _ => None,
     };
-    assert_eq!(stage.facts.iter().filter_map(of).collect::<Vec<_>>(), [0, 0, 5]);
+    assert_eq!(fixture.facts.iter().filter_map(of).collect::<Vec<_>>(), [0, 0, 5]);
 }
 
 #[test]
@@ -206,13 +206,13 @@ fn retries_without_a_message_group_rotate_over_brokers() {
         command(0, fail),
         send(10, vec![MessageSpec::new("A", 1), MessageSpec::new("B", 1)]),
     ];
-    let mut stage = Stage::newest(2, more);
-    stage.until(100);
+    let mut fixture = Fixture::newest(2, more);
+    fixture.until(100);
     let of = |(_, fact): &(i64, Fact)| match fact {
         Fact::Pop(PopFact::EndpointChosen { queue, .. }) => Some(*queue),
         _ => None,
     };
-    let chosen: Vec<_> = stage.facts.iter().filter_map(of).collect();
+    let chosen: Vec<_> = fixture.facts.iter().filter_map(of).collect();
     let (unkeyed, keyed) = chosen.split_at(3);
     assert!(unkeyed[0] == unkeyed[2] && unkeyed[0].broker != unkeyed[1].broker);
     assert_eq!(keyed, [keyed[0]; 3]);

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_view::actions::ActionTarget;
-use lockstep_view::stage::NO_HUE;
+use lockstep_view::diagram::NO_HUE;
 
 use super::sizes::SECTION_GAP;
 use super::{queue, shelf};

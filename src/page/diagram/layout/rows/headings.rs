@@ -122,8 +122,11 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     let scene = context.scene;
     let above = |column: Rect| Rect { x: column.x, w: column.w, ..band };
 
-    let title =
-        if scene.producers.len() > 1 { context.stage.producers() } else { context.text.producer() };
+    let title = if scene.producers.len() > 1 {
+        context.labels.producers()
+    } else {
+        context.text.producer()
+    };
     let producers = Rect { w: columns.brokers.x - columns.producers.x, ..columns.producers };
     let used = picture.label(above(producers), Style::Heading, Align::Start, title);
     for link in [Link::Producer, Link::Routing] {
@@ -135,7 +138,7 @@ fn column_headings(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     let mut queues = above(columns.brokers);
     if let Some(lock) = scene.queues.iter().find_map(|queue| queue.lock()) {
         let title =
-            if lock.is_order_block { context.text.invisible_time() } else { context.stage.lock() };
+            if lock.is_order_block { context.text.invisible_time() } else { context.labels.lock() };
         let mut titles = vec![title.into()];
         if lock.is_order_block {
             titles.push(context.diagram.invisible().into());

@@ -1,6 +1,6 @@
 //! The producers with their send buttons, and the routes of a lesson.
 
-use lockstep_view::stage::NO_HUE;
+use lockstep_view::diagram::NO_HUE;
 
 use super::sizes::{KEY_EM, MAX_LETTERS, SECTION_GAP};
 use crate::diagram::geometry::Rect;
@@ -148,7 +148,7 @@ pub(super) fn list_routes(context: &Context<'_>, picture: &mut Picture, mut area
         area.take_top(metrics.title()),
         Style::Title,
         Align::Start,
-        context.stage.routing(),
+        context.labels.routing(),
     );
 
     for routes in context.scene.routes.chunks(PER_LINE) {

@@ -120,7 +120,7 @@ fn status(context: &Context<'_>, queue: &QueueRow) -> Status {
             .readers
             .iter()
             .filter_map(|reader| Some(format!("{} {}", reader.name, reader.committed?)));
-        let all = offsets.reduce(|earlier, next| context.stage.joined(&earlier, &next));
+        let all = offsets.reduce(|earlier, next| context.labels.joined(&earlier, &next));
         let all =
             all.map(|all| context.text.about(context.diagram.committed_offset(), &all).into());
 

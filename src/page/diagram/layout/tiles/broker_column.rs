@@ -383,7 +383,7 @@ fn draw_shelves(context: &Context<'_>, picture: &mut Picture, all: &[&Shelf], ba
 
 fn draw_ruler(context: &Context<'_>, picture: &mut Picture, card: Rect) {
     let metrics = picture.metrics;
-    let stage = context.stage;
+    let labels = context.labels;
     picture.start_decoration();
     picture.add(Shape::Panel("zone is-table", metrics.pad()), card);
 
@@ -391,12 +391,12 @@ fn draw_ruler(context: &Context<'_>, picture: &mut Picture, card: Rect) {
 
     let title = metrics.title_line(card);
     let mut table = card.below(title.bottom() + 4.0).inner(metrics.pad(), 0.0);
-    let mut names = vec![stage.delay_levels().into()];
+    let mut names = vec![labels.delay_levels().into()];
     if context.cue.is_first_screen() {
         let rest = Rect { h: 2.0 * metrics.line(), ..table.take_right(metrics.line()) };
         picture.label(rest, Style::Note, Align::End, "…");
     } else {
-        names.insert(0, stage.joined(stage.delay_levels(), "SCHEDULE_TOPIC_XXXX").into());
+        names.insert(0, labels.joined(labels.delay_levels(), "SCHEDULE_TOPIC_XXXX").into());
     }
 
     picture.text(title, Style::Strong, Align::Start, &names);

@@ -124,7 +124,7 @@ impl Context<'_> {
     /// Returns the status of a consumer without a queue, after its usual one if both fit.
     fn without_queue(&self, consumer: &Consumer, has_switch: bool) -> Status {
         let usual = consumer.status.words.iter().filter(|_| !has_switch);
-        let joined = usual.map(|words| self.stage.joined(&words.text, self.text.no_queue()));
+        let joined = usual.map(|words| self.labels.joined(&words.text, self.text.no_queue()));
         Status::new(Tone::Quiet, joined.chain([self.text.no_queue().to_owned()]))
     }
 

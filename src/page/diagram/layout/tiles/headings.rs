@@ -71,14 +71,14 @@ fn lock_headings(context: &Context<'_>) -> Vec<Words> {
         Some(lock) if lock.is_order_block => {
             vec![context.text.invisible_time().into(), context.diagram.invisible().into()]
         }
-        Some(_) => vec![context.stage.lock().into()],
+        Some(_) => vec![context.labels.lock().into()],
         None => Vec::new(),
     }
 }
 
 /// Draws the headings of a lesson or a plain run, just above the highest tile.
 pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, columns: &Columns, top: f64) {
-    let Context { scene, text, stage, .. } = *context;
+    let Context { scene, text, labels, .. } = *context;
     let metrics = picture.metrics;
     let one = |heading: &str| vec![Words::from(heading)];
 
@@ -91,16 +91,16 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, columns: &Colum
     } else {
         scene.broker_headings.clone()
     };
-    let consumers = if scene.consumers.len() > 1 { stage.consumers() } else { text.consumer() };
+    let consumers = if scene.consumers.len() > 1 { labels.consumers() } else { text.consumer() };
 
     let mut broker = columns.broker;
     let locks = broker.take_right(if lock_headings.is_empty() { 0.0 } else { columns.locks.w });
     broker.take_right(if locks.w > 0.0 { GAP } else { 0.0 });
 
     let routing_column = columns.routing.inner(GAP.min(columns.routing.w / 16.0) + 1.0, 0.0);
-    let has_room = metrics.measure(Style::Heading, stage.routing()) <= routing_column.w;
+    let has_room = metrics.measure(Style::Heading, labels.routing()) <= routing_column.w;
     let routing =
-        if has_room && !scene.routes.is_empty() { one(stage.routing()) } else { Vec::new() };
+        if has_room && !scene.routes.is_empty() { one(labels.routing()) } else { Vec::new() };
     let all = [
         (columns.producers, one(text.producer()), Some(Link::Producer)),
         (routing_column, routing, Some(Link::Routing)),
@@ -126,7 +126,7 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, columns: &Colum
 
 /// Draws the playground's headings, and places the controls above its columns.
 pub(super) fn draw_with_controls(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
-    let Context { scene, text, stage, .. } = *context;
+    let Context { scene, text, labels, .. } = *context;
     let metrics = picture.metrics;
     let line_above = |column: Rect| Rect {
         y: column.y - GAP - metrics.control(),
@@ -145,7 +145,7 @@ pub(super) fn draw_with_controls(context: &Context<'_>, picture: &mut Picture, c
     let used = picture.label(producers, Style::Heading, Align::Start, text.producer());
     context.mark_heading(picture, Link::Producer, producers, used);
     let used =
-        picture.optional_text(cells, Style::Heading, Align::Start, &[stage.routing().into()]);
+        picture.optional_text(cells, Style::Heading, Align::Start, &[labels.routing().into()]);
     context.mark_heading(picture, Link::Routing, cells, used);
 
     picture.label(

@@ -2,7 +2,7 @@
 //!
 //! The queues are placed first. The other columns line up with their tokens.
 
-use lockstep_view::stage::NO_HUE;
+use lockstep_view::diagram::NO_HUE;
 
 use super::broker_column::{Alignment, Stack};
 use super::consumer_column::Levels;

@@ -102,7 +102,7 @@ impl Context<'_> {
 
         // Neighbouring words must not run together, or touch the pole of a flag.
         let room = metrics.token.0 + metrics.gap() - 6.0;
-        let has_states = metrics.measure(Style::Note, self.stage.in_flight()) <= room;
+        let has_states = metrics.measure(Style::Note, self.labels.in_flight()) <= room;
         let longest_offset = self.text.offset(&queue.strip.len.to_string());
         let names_offsets = metrics.measure(Style::Note, &longest_offset) <= room;
 
@@ -182,7 +182,7 @@ impl Context<'_> {
             } else {
                 return status;
             };
-            status.words.insert(0, self.stage.joined(&state.text, &owner).into());
+            status.words.insert(0, self.labels.joined(&state.text, &owner).into());
         }
         status
     }

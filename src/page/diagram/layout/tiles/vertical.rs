@@ -91,7 +91,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let mut table = broker.take_top(heights.ruler);
     if heights.ruler > 0.0 && cue.parts.delay_levels {
         let title = table.take_top(metrics.line()).inner(gap, 0.0);
-        picture.label(title, Style::Strong, Align::Start, context.stage.delay_levels());
+        picture.label(title, Style::Strong, Align::Start, context.labels.delay_levels());
         ruler::draw(picture, &scene.ruler, table);
         picture.anchor(Anchor::Entrance, title);
     }

@@ -4,8 +4,8 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, MsgId};
 use lockstep_sim::protocol::fact::PullPause;
 use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 use lockstep_sim::protocol::pop_packet::Act;
+use lockstep_view::diagram::DiagramView;
 use lockstep_view::itinerary::Station;
-use lockstep_view::stage::StageView;
 
 use super::{quiet, remark, waiting, Excerpt, Timer};
 use crate::diagram::scene::consumers::MIN_COUNTDOWN_MS;
@@ -38,7 +38,7 @@ pub(crate) struct Cache {
 impl Cache {
     pub(super) fn of(
         source: &Source<'_>,
-        views: &[StageView],
+        views: &[DiagramView],
         consumer: &Consumer,
         process: ConsumerState<'_>,
         row: &QueueRow,
@@ -158,9 +158,9 @@ fn call_status(
     count: usize,
 ) -> Status {
     let text = source.inside_text();
-    let stage = source.stage_text();
+    let diagram = source.label_text();
     if process.liveness == Liveness::Hung {
-        return waiting(stage.hanging());
+        return waiting(diagram.hanging());
     }
     if !calls.is_empty() {
         return progress(source, process.id, calls);
@@ -177,11 +177,11 @@ fn call_status(
         Step::BackOff { until_ms } => source.countdown(Tone::Waiting, text.retry_in(), until_ms),
         Step::SendingBack => waiting(text.sending_back()),
         Step::NeedsLock => waiting(text.needs_lock()),
-        Step::NeedsThread => waiting(stage.no_free_thread()),
+        Step::NeedsThread => waiting(diagram.no_free_thread()),
         Step::PartlySuspended => waiting(text.suspended()),
-        Step::Requesting(Act::Ack) => waiting(stage.acking()),
-        Step::Requesting(Act::Change(_)) => waiting(stage.changing()),
-        Step::Requesting(Act::Dead) => waiting(stage.giving_up()),
+        Step::Requesting(Act::Ack) => waiting(diagram.acking()),
+        Step::Requesting(Act::Change(_)) => waiting(diagram.changing()),
+        Step::Requesting(Act::Dead) => waiting(diagram.giving_up()),
         Step::Behind(msg) => waiting(text.received_with(&source.name(msg).label)),
     }
 }
@@ -213,7 +213,7 @@ fn pull_status(
         Some(PullPause::Failed) => (text.pull_failed(), text.pull_failed()),
         Some(_) => (text.pull_paused(), text.pull_paused()),
     };
-    let with_count = |words| source.stage_text().joined(&count, words);
+    let with_count = |words| source.label_text().joined(&count, words);
     Status::new(Tone::Waiting, [with_count(reason), with_count(short), short.to_owned()])
 }
 
@@ -239,7 +239,7 @@ fn receive_status(
     count: usize,
 ) -> Status {
     let text = source.inside_text();
-    let stage = source.stage_text();
+    let diagram = source.label_text();
     if count == 0 && process.is_receiving() {
         return quiet(text.receiving());
     }
@@ -250,17 +250,17 @@ fn receive_status(
     });
 
     let mut words = Vec::new();
-    if let Some(attempts) = named.reduce(|all, next| stage.joined(&all, &next)) {
-        words = vec![stage.joined(&text.unacknowledged(count), &attempts), attempts];
+    if let Some(attempts) = named.reduce(|all, next| diagram.joined(&all, &next)) {
+        words = vec![diagram.joined(&text.unacknowledged(count), &attempts), attempts];
     }
     words.extend([text.unacknowledged(count), count.to_string()]);
     Status::new(Tone::Quiet, words)
 }
 
-/// The stage knows the proxy's renewals, which the consumer's own receipt handle does not reflect.
+/// The diagram knows the proxy's renewals, which the consumer's own receipt handle does not reflect.
 fn invisible_time(
     source: &Source<'_>,
-    views: &[StageView],
+    views: &[DiagramView],
     id: ClientId,
     queue: MessageQueue,
 ) -> Option<(String, Timer)> {
@@ -324,7 +324,7 @@ fn progress(source: &Source<'_>, id: ClientId, calls: &[Call]) -> Status {
             waiting(text.attempt(call.reconsume_times + 1))
         }
         [call] if call.until_ms - call.from_ms < MIN_COUNTDOWN_MS => {
-            quiet(source.stage_text().handling())
+            quiet(source.label_text().handling())
         }
         [call] => source.time_left(Tone::Quiet, call.until_ms),
         [first, ..] if first.batch_size == calls.len() => quiet(source.text().batch(calls.len())),

@@ -1,7 +1,7 @@
 //! The inside of a consumer, with the broker's side of each of its queues.
 
 use lockstep_sim::base::ids::{ClientId, ProxyId};
-use lockstep_view::stage::StageView;
+use lockstep_view::diagram::DiagramView;
 
 use super::{waiting, Cache, Excerpt};
 use crate::diagram::scene::{
@@ -53,7 +53,7 @@ pub(crate) struct Stored {
 impl ConsumerInside {
     pub(super) fn of(
         source: &Source<'_>,
-        views: &[StageView],
+        views: &[DiagramView],
         scene: &Scene,
         id: ClientId,
     ) -> Option<Self> {

@@ -115,7 +115,7 @@ impl Reader<'_> {
             Some(delay_ms) => text.level_with_delay(level, &span(delay_ms)),
             None => text.level(level),
         };
-        let with_id = self.source.stage_text().joined(&name, &format!("q{}", queue.id));
+        let with_id = self.source.label_text().joined(&name, &format!("q{}", queue.id));
         let first = self.broker.entry(queue, head);
         let (status, wait) = self.timer(first.map(|entry| (entry.record, entry.tags_code)));
 

@@ -13,8 +13,8 @@ mod text;
 
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, Party};
 use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC};
+use lockstep_view::diagram::DiagramView;
 use lockstep_view::itinerary::Station;
-use lockstep_view::stage::StageView;
 
 pub(crate) use cache::Cache;
 pub(crate) use commit_log::{BrokerInside, LogRecord, Origin};
@@ -42,7 +42,7 @@ pub(crate) struct Timer {
     pub left: Status,
 }
 
-type Project = fn(&Source<'_>, &[StageView], &Scene, Party) -> Option<Inside>;
+type Project = fn(&Source<'_>, &[DiagramView], &Scene, Party) -> Option<Inside>;
 
 /// The projection, which is in the lesson chunk. Until that arrives, all nodes stay closed.
 static PROJECT: Deferred<Project> = Deferred::new();
@@ -59,13 +59,18 @@ pub(crate) fn is_installed() -> bool {
 
 impl Inside {
     /// Projects the node that the cue opens, if it exists at this instant.
-    pub(super) fn of(source: &Source<'_>, views: &[StageView], scene: &Scene) -> Option<Self> {
+    pub(super) fn of(source: &Source<'_>, views: &[DiagramView], scene: &Scene) -> Option<Self> {
         let project = PROJECT.get()?;
         project(source, views, scene, source.cue.open_node(source.world)?)
     }
 }
 
-fn project(source: &Source<'_>, views: &[StageView], scene: &Scene, node: Party) -> Option<Inside> {
+fn project(
+    source: &Source<'_>,
+    views: &[DiagramView],
+    scene: &Scene,
+    node: Party,
+) -> Option<Inside> {
     match node {
         Party::Producer(id) => Some(Inside::Producer(ProducerInside::of(source, id))),
         Party::Broker(id) => Some(Inside::Broker(BrokerInside::of(source, scene, id))),

@@ -1,4 +1,4 @@
-//! [`ComparisonView`]: one stage per run, with the summary of differences below.
+//! [`ComparisonView`]: one diagram per run, with the summary of differences below.
 
 use std::rc::Rc;
 
@@ -23,7 +23,7 @@ use crate::ui::workbench::verdicts::checked;
 /// Properties of [`ComparisonView`].
 #[derive(Clone, Debug, Properties)]
 pub(crate) struct Props {
-    /// Current frame of the first run, which includes the second; used for the stages.
+    /// Current frame of the first run, which includes the second; used for the diagrams.
     pub frame: Rc<Frame>,
     /// Throttled frame used for text; it may lag during playback.
     pub calm: Rc<Frame>,
@@ -118,14 +118,14 @@ fn step(frame: &Rc<Frame>, pair: &ComparisonFrame) -> Option<String> {
     Some(CompareText(frame.locale).side(side.index() + 1, &last_sentence(moved)?))
 }
 
-/// Synchronizes the scroll positions of the two stages in a comparison.
+/// Synchronizes the scroll positions of the two diagrams in a comparison.
 fn scroll_both(event: &Event) {
     let Some(host) = event.target_dyn_into::<Element>() else { return };
     let Ok(Some(pair)) = host.closest(".pair") else { return };
     let Ok(hosts) = pair.query_selector_all(".diagram-scroll") else { return };
     let hosts =
         (0..hosts.length()).filter_map(|index| hosts.item(index)?.dyn_into::<Element>().ok());
-    // A stage that is scrolled to its end must not pull the other one back.
+    // A diagram that is scrolled to its end must not pull the other one back.
     let top = host.scroll_top();
     let at_end = top + host.client_height() >= host.scroll_height();
     let follows = |other: &Element| match other.scroll_top() {

@@ -1,5 +1,5 @@
 //! Steps of a cause chain. Each step describes a fact, links to its time, and highlights its
-//! subjects on the stage and timeline when hovered or focused.
+//! subjects on the diagram and timeline when hovered or focused.
 
 use std::rc::Rc;
 

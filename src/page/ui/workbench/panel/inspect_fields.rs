@@ -11,8 +11,8 @@ use lockstep_sim::protocol::message::Record;
 use lockstep_sim::protocol::property::Strategy;
 use lockstep_sim::runtime::names::Names;
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::diagram::TokenState;
 use lockstep_view::scheduled::scheduled_record;
-use lockstep_view::stage::TokenState;
 
 use super::fields::Line;
 use super::inspect_pop;
@@ -34,7 +34,7 @@ pub(crate) fn fields_of(frame: &Frame, core: &RunData, subject: Subject) -> Vec<
 }
 
 fn group_shown(frame: &Frame) -> Option<GroupId> {
-    frame.stage.group.as_ref().map(|g| GroupId(g.index as u16))
+    frame.diagram.group.as_ref().map(|g| GroupId(g.index as u16))
 }
 
 /// Formats a duration in ms.
@@ -101,7 +101,7 @@ fn scheduled(names: &Names, record: &Record, due_ms: Ms) -> Vec<Line> {
     lines
 }
 
-/// Returns a message's latest storage position and retry count, even if it is not on the stage.
+/// Returns a message's latest storage position and retry count, even if it is not on the diagram.
 fn stored(frame: &Frame, core: &RunData, id: MsgId) -> Vec<Line> {
     let (world, facts, ledger) = (core.session.world(), core.session.facts(), core.ledger());
     let mut lines = Vec::new();
@@ -126,7 +126,7 @@ fn stored(frame: &Frame, core: &RunData, id: MsgId) -> Vec<Line> {
     let mut cached =
         own.flat_map(|client| client.queues.values()).flat_map(|pq| pq.waiting().chain(pq.taken()));
     let times = cached.find(|cached| cached.msg == id).map(|cached| cached.reconsume_times);
-    let shown = frame.stage.tokens.iter().find_map(|token| match token.state {
+    let shown = frame.diagram.tokens.iter().find_map(|token| match token.state {
         TokenState::Retry(failures) if token.name.msg == id => Some(failures),
         _ => None,
     });
@@ -156,7 +156,7 @@ fn queue_fields(frame: &Frame, core: &RunData, queue: MessageQueue) -> Vec<Line>
     lines.push(Line::new("consumerOffset", shown));
     // Computed like the admin tool does: from the broker's committed offset, or 0 if there is none.
     lines.push(Line::new("diffTotal", number(max - recorded.unwrap_or(0))));
-    if let Some(row) = frame.stage.queues.iter().find(|row| row.queue == queue) {
+    if let Some(row) = frame.diagram.queues.iter().find(|row| row.queue == queue) {
         lines.push(Line::new("nextOffset", number(row.next)));
     }
     lines.extend(inspect_pop::queue(world, broker, group, queue));
@@ -254,7 +254,7 @@ fn client_fields(core: &RunData, id: ClientId) -> Vec<Line> {
 }
 
 fn producer_fields(frame: &Frame, core: &RunData, id: ProducerId) -> Vec<Line> {
-    let Some(producer) = frame.stage.producers.iter().find(|p| p.id == id) else {
+    let Some(producer) = frame.diagram.producers.iter().find(|p| p.id == id) else {
         return Vec::new();
     };
     let mut lines = vec![
@@ -296,8 +296,9 @@ fn group_fields(frame: &Frame, core: &RunData, id: MessageGroupId) -> Vec<Line> 
         lines.push(Line::new("messageGroup", key.clone()));
         lines.push(Line::new("hashCode", number(i64::from(series.hash))));
     }
-    let port = frame.stage.ports.iter().find(|port| port.group == Some(id));
-    if let Some(queue) = port.and_then(|p| p.queue).and_then(|queue| frame.stage.queues.get(queue))
+    let port = frame.diagram.ports.iter().find(|port| port.group == Some(id));
+    if let Some(queue) =
+        port.and_then(|p| p.queue).and_then(|queue| frame.diagram.queues.get(queue))
     {
         lines.push(Line::new("queueId", queue.queue.id.to_string()));
     }
@@ -305,7 +306,7 @@ fn group_fields(frame: &Frame, core: &RunData, id: MessageGroupId) -> Vec<Line> 
 }
 
 fn level_fields(frame: &Frame, level: u8) -> Vec<Line> {
-    let Some(view) = frame.stage.shelf.levels.iter().find(|l| l.level == level) else {
+    let Some(view) = frame.diagram.shelf.levels.iter().find(|l| l.level == level) else {
         return Vec::new();
     };
     let mut lines = vec![Line::new("count", number(i64::from(view.count)))];

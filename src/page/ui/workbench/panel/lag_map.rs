@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::{MessageQueue, Ms};
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::diagram::{QueueView, STRIP_MS};
 use lockstep_view::history::STEPS;
-use lockstep_view::stage::{QueueView, STRIP_MS};
 use yew::prelude::*;
 
 use super::Props;
 use crate::diagram::geometry::Rect;
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::diagram::svg::{subject_id, Path};
 use crate::diagram::text::DiagramText;
 use crate::i18n::number;
@@ -44,12 +44,12 @@ pub(super) fn LagMap(Props { frame, on }: &Props) -> Html {
     let oncontextmenu =
         use_callback(on.clone(), |event: MouseEvent, on| actions::asked(&event, on));
 
-    let queues = &frame.stage.queues;
+    let queues = &frame.diagram.queues;
     if queues.len() <= MAX_QUEUES {
         return html! { <div hidden=true /> };
     }
 
-    let text = StageText(frame.locale);
+    let text = LabelText(frame.locale);
     let title = DiagramText(frame.locale).recent_lag();
     let stored: i64 = queues.iter().map(|queue| queue.max - queue.min).sum();
     let figures = format!("{} / {}", text.lag_word(), text.stored_word());
@@ -110,13 +110,13 @@ impl CellProps {
             .history
             .iter()
             .map(|run| Span::new(run.step, now_ms - run.from_ms, now_ms - run.until_ms));
-        let (lag, stall) = frame.core.read().progress(&frame.stage, queue, now_ms);
+        let (lag, stall) = frame.core.read().progress(&frame.diagram, queue, now_ms);
         let underline =
             stall.map(|stall| Span::new(STALL, (now_ms - stall.from_ms).max(MIN_STALL_MS), 0));
 
         Self {
             queue: queue.queue,
-            name: StageText(frame.locale).queue(queue).into(),
+            name: LabelText(frame.locale).queue(queue).into(),
             spans: levels.chain(underline).collect(),
             lag,
             stored: queue.max - queue.min,

@@ -1,11 +1,11 @@
-//! The stage legend: the message states that occur in the run, and the queue markers.
+//! The diagram legend: the message states that occur in the run, and the queue markers.
 
 use lockstep_sim::base::ids::Ms;
+use lockstep_view::diagram::SlotState;
 use lockstep_view::legend_states::States;
-use lockstep_view::stage::SlotState;
 use yew::prelude::*;
 
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::diagram::text::DiagramText;
 use crate::state::frame::Frame;
 use crate::state::message::MessageState;
@@ -16,10 +16,10 @@ use crate::ui::token::sample;
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
     /// Localized texts.
-    pub text: StageText,
+    pub text: LabelText,
     /// The run, its generation and its end time, which determine the listed states.
     pub run: (RunHandle, u32, Ms),
-    /// The states on the stage, which are listed even if the look-ahead did not predict them.
+    /// The states on the diagram, which are listed even if the look-ahead did not predict them.
     pub shown: States,
     /// Whether to include skipped records.
     pub passed: bool,
@@ -28,12 +28,12 @@ pub(crate) struct Props {
 impl Props {
     /// Determines the legend entries that a frame needs.
     pub(crate) fn of(frame: &Frame) -> Self {
-        let view = &*frame.stage;
+        let view = &*frame.diagram;
         let mut slots = view.queues.iter().flat_map(|queue| &queue.slots);
         Self {
-            text: StageText(frame.locale),
+            text: LabelText(frame.locale),
             run: (frame.core.clone(), frame.generation, frame.until_ms),
-            shown: States::of_stage(view),
+            shown: States::of_diagram(view),
             passed: slots.any(|slot| slot.state == SlotState::Passed),
         }
     }

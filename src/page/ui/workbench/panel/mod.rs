@@ -104,7 +104,7 @@ pub(crate) fn Panel(props: &Props) -> Html {
     let draft = use_state(|| None::<Draft>);
     let view = step_view::use_step_view(frame);
     let bench = use_state(Bench::default);
-    // A view that a step opens starts narrow, so that the stage keeps its size.
+    // A view that a step opens starts narrow, so that the diagram keeps its size.
     let (own_wide, step_wide) = (use_state(|| true), use_state(|| false));
     let wide = if view.is_some() { step_wide } else { own_wide };
     let is_step_view = view.is_some();

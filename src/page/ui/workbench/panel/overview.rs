@@ -4,11 +4,11 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use lockstep_view::diagram::{DiagramView, Named};
 use lockstep_view::overview::{self, Card, Verdict};
-use lockstep_view::stage::{Named, StageView};
 use yew::prelude::*;
 
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::i18n::{number, Locale};
 use crate::state::msg::Msg;
 use crate::ui::element_width::use_width;
@@ -41,7 +41,7 @@ pub(super) fn Overview(super::Props { frame, on }: &super::Props) -> Html {
         let lag = |queue| i64::from(run.processed.queue(world, card.group, queue).lag());
         card.lag = world.shared.names.read_queues(card.topic).into_iter().map(lag).sum();
 
-        let (kind, name, shown) = group_of(&frame.stage, &card, StageText(frame.locale));
+        let (kind, name, shown) = group_of(&frame.diagram, &card, LabelText(frame.locale));
         let key = format!("{}-{}", card.topic.0, card.group.0);
         html! { <CardButton {key} {card} {name} {kind} {shown} {room} locale={frame.locale} on={on.clone()} /> }
     };
@@ -54,7 +54,7 @@ pub(super) fn Overview(super::Props { frame, on }: &super::Props) -> Html {
 }
 
 /// Returns the consumption mode and name of a card's group, and whether the queues show the card.
-fn group_of(view: &StageView, card: &Card, text: StageText) -> (&'static str, Rc<str>, bool) {
+fn group_of(view: &DiagramView, card: &Card, text: LabelText) -> (&'static str, Rc<str>, bool) {
     let mut groups = view.group.iter().chain(view.other_groups.iter().map(|other| &other.group));
     let Some(group) = groups.find(|group| group.index == card.group.index()) else {
         return ("", "".into(), false);
@@ -81,15 +81,15 @@ struct Props {
 #[component]
 fn CardButton(props: &Props) -> Html {
     let Props { card, name, kind, shown, room, locale, on } = props;
-    let (text, stage) = (OverviewText(*locale), StageText(*locale));
+    let (text, diagram) = (OverviewText(*locale), LabelText(*locale));
     let (on, group, topic) = (on.clone(), card.group.index(), card.topic);
     let onclick = move |_: MouseEvent| {
         on.emit(Msg::ChooseGroup(group));
         on.emit(Msg::ChooseTopic(topic));
     };
-    let mut source = stage.joined(&card.topic_name, &stage.queues(card.queues));
+    let mut source = diagram.joined(&card.topic_name, &diagram.queues(card.queues));
     if let Some(routing) = card.routing {
-        source = stage.joined(&source, text.routing(routing));
+        source = diagram.joined(&source, text.routing(routing));
     }
     let verdict = text.verdict(card.verdict).map(|(label, _)| label);
     let listed = fitting(card, room - verdict.map_or(0.0, |l| text_width::width_at(l, 5.8)));

@@ -1,4 +1,4 @@
-//! Texts of the stage's overview of topics and consumer groups.
+//! Texts of the diagram's overview of topics and consumer groups.
 
 use lockstep_view::overview::{Routing, Verdict};
 

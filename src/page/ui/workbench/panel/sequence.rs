@@ -5,8 +5,8 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::diagram::LockView;
 use lockstep_view::sequence::{Recording, Scope};
-use lockstep_view::stage::LockView;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -57,7 +57,7 @@ pub(super) struct Props {
     pub on: Callback<Msg>,
 }
 
-/// Returns the selected queue or message and the queues on the stage, and the one to show. Without a
+/// Returns the selected queue or message and the queues on the diagram, and the one to show. Without a
 /// selection, that is a queue of the selected consumer, one that is stalled when the view opens, or
 /// else the first.
 fn subjects(frame: &Frame, last: Option<Subject>) -> (Vec<Subject>, Option<Subject>) {
@@ -68,7 +68,7 @@ fn subjects(frame: &Frame, last: Option<Subject>) -> (Vec<Subject>, Option<Subje
         Subject::Message(_) => Some(subject),
         _ => None,
     });
-    let queues = &frame.stage.queues;
+    let queues = &frame.diagram.queues;
     let mut all: Vec<Subject> = queues.iter().map(|row| Subject::Queue(row.queue)).collect();
     let stalled = queues.iter().position(|row| row.stands.is_some());
     let is_owned = |lock: &LockView| matches!(lock, LockView::Held { owner, .. } if frame.selection == Some(Subject::Client(*owner)));
@@ -92,7 +92,7 @@ pub(super) fn Requests(props: &Props) -> Html {
     let (redraw, pending) = (use_force_update(), use_mut_ref(|| None::<Timeout>));
     let (choices, subject) = subjects(&frame, *last.borrow());
     last.replace(subject);
-    let group = frame.stage.group.as_ref().map(|group| GroupId(group.index as u16));
+    let group = frame.diagram.group.as_ref().map(|group| GroupId(group.index as u16));
     let scope = subject.and_then(|subject| match subject {
         Subject::Queue(queue) => Some(Scope::Queue(queue, group)),
         Subject::Message(msg) => Some(Scope::Message(msg, group)),

@@ -221,7 +221,7 @@ pub(super) struct SourceCheck {
 }
 
 /// Checks `text` shortly after each change, abandoning the check of the previous text. `open` is
-/// the scenario on the stage.
+/// the scenario on the diagram.
 #[hook]
 pub(super) fn use_source_check(text: &Rc<str>, open: &Rc<Scenario>, locale: Locale) -> SourceCheck {
     let report = use_state_eq(|| None::<Report>);

@@ -22,7 +22,7 @@ fn now_ms() -> f64 {
 }
 
 fn group(frame: &Frame) -> Option<usize> {
-    frame.stage.group.as_ref().map(|group| group.index)
+    frame.diagram.group.as_ref().map(|group| group.index)
 }
 
 /// Returns the current frame when paused, and a throttled, slightly older one during playback.

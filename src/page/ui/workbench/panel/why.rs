@@ -8,8 +8,8 @@ use lockstep_analysis::explain::{
 };
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::diagram::hue;
 use lockstep_view::lifecycle::Lifecycle;
-use lockstep_view::stage::hue;
 use yew::prelude::*;
 
 use super::breakable;
@@ -206,9 +206,9 @@ pub(crate) fn summary(frame: &Frame, subject: Subject) -> Option<Summary> {
     })
 }
 
-/// Maps a selection to the subject of an explanation, for the consumer group on the stage.
+/// Maps a selection to the subject of an explanation, for the consumer group on the diagram.
 fn about(frame: &Frame, subject: Subject) -> Option<About> {
-    let group = frame.stage.group.as_ref().map(|g| GroupId(g.index as u16));
+    let group = frame.diagram.group.as_ref().map(|g| GroupId(g.index as u16));
     Some(match subject {
         Subject::Message(msg) => About::Message { msg, group },
         Subject::Queue(queue) => About::Queue { queue, group: group? },
@@ -240,12 +240,12 @@ fn head(frame: &Frame, speaker: &Speaker<'_>, explanation: &Explanation) -> Html
     }
 }
 
-/// Renders a message in the state of its stage token or queue slot. Without either, it only tells
+/// Renders a message in the state of its diagram token or queue slot. Without either, it only tells
 /// whether and how the message has ended.
 fn token(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId, reason: Reason) -> Html {
     let shared = &speaker.world.shared;
-    let token = frame.stage.tokens.iter().find(|token| token.name.msg == msg);
-    let mut slots = frame.stage.queues.iter().flat_map(|queue| &queue.slots);
+    let token = frame.diagram.tokens.iter().find(|token| token.name.msg == msg);
+    let mut slots = frame.diagram.queues.iter().flat_map(|queue| &queue.slots);
     let slot = slots.find(|slot| slot.name.msg == msg);
 
     let state = match (token, slot) {

@@ -90,10 +90,10 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let end_ms = frame.until_ms;
     {
         // Scroll the most relevant queue's row into view.
-        let (body, stage) = (body.clone(), frame.stage.clone());
+        let (body, diagram) = (body.clone(), frame.diagram.clone());
         let alone = frame.pair.is_none() && arrangement == Arrangement::Queues;
         use_concern(frame, move |queue| {
-            let row = stage.queues.iter().position(|view| view.queue == queue).filter(|_| alone);
+            let row = diagram.queues.iter().position(|view| view.queue == queue).filter(|_| alone);
             if let Some((row, body)) = row.zip(body.cast::<Element>()) {
                 let top = row as f64 * PITCH;
                 bring(&body, (top, top + PITCH), 0.0);

@@ -101,8 +101,8 @@ impl Shown {
         let topics = topics.filter(|(_, topic)| topic.usage == TopicUse::User);
 
         Self {
-            group: frame.stage.group.as_ref().map_or(0, |group| group.index),
-            groups: frame.stage.groups.iter().cloned().enumerate().collect(),
+            group: frame.diagram.group.as_ref().map_or(0, |group| group.index),
+            groups: frame.diagram.groups.iter().cloned().enumerate().collect(),
             topic: diagram::topic(frame),
             topics: topics.map(|(id, topic)| (id, topic.name.clone())).collect(),
         }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId};
 use lockstep_sim::runtime::shared::Shared;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage;
+use lockstep_view::diagram;
 use lockstep_view::timeline::{GapCause, GapView, Mark, RowKey, RowView, Timer, TimerKind, Window};
 use yew::AttrValue;
 
@@ -14,7 +14,7 @@ use super::marks::{self, MarkView};
 use super::minimap;
 use super::outages::add_outages;
 use super::row::Named;
-use crate::diagram::label_text::StageText;
+use crate::diagram::label_text::LabelText;
 use crate::i18n::number;
 use crate::i18n::sentence::{queue_name, Speaker};
 use crate::state::frame::Frame;
@@ -93,7 +93,7 @@ impl Projection {
     /// Projects a frame for the given window. In a comparison all rows are projected, because their
     /// visibility depends on both runs.
     pub(crate) fn update(&mut self, frame: &Frame, view: &View, arrangement: Arrangement) {
-        let group = frame.stage.group.as_ref().map(|g| GroupId(g.index as u16));
+        let group = frame.diagram.group.as_ref().map(|g| GroupId(g.index as u16));
         let core = frame.core.read();
         let shared = &core.session.world().shared;
         let facts = core.session.facts().len() as u32;
@@ -175,7 +175,7 @@ impl Projection {
                 queue,
                 client,
                 Some(msg),
-                crate::diagram::label_text::StageText(speaker.locale).resumes().to_owned(),
+                crate::diagram::label_text::LabelText(speaker.locale).resumes().to_owned(),
             ),
             TimerKind::Relock { queue, client } if shows(client) => {
                 (queue, client, None, texts.relock(speaker.client(client)))
@@ -234,7 +234,7 @@ fn named(shared: &Shared, row: RowView, stalls: Vec<(Ms, Ms)>, texts: TimelineTe
             .collect(),
         causes: row.gaps.iter().map(cause).collect(),
         stalls,
-        stall_title: StageText(texts.0).stands_still(),
+        stall_title: LabelText(texts.0).stands_still(),
         row,
     }
 }
@@ -249,7 +249,7 @@ fn keys(
     let names = &shared.names;
     match arrangement {
         Arrangement::Queues => {
-            frame.stage.queues.iter().map(|view| RowKey::Queue(view.queue)).collect()
+            frame.diagram.queues.iter().map(|view| RowKey::Queue(view.queue)).collect()
         }
         Arrangement::MessageGroups => {
             let groups = (0..names.series.len()).map(|index| MessageGroupId(index as u16));
@@ -276,10 +276,10 @@ fn label(frame: &Frame, shared: &Shared, key: RowKey) -> Label {
     let texts = TimelineText(frame.locale);
     let (subject, name, full, lag) = match key {
         RowKey::Queue(queue) => {
-            let view = frame.stage.queues.iter().find(|view| view.queue == queue);
+            let view = frame.diagram.queues.iter().find(|view| view.queue == queue);
             let name = view.map(|view| AttrValue::from(&*view.name)).unwrap_or_default();
             let lag =
-                view.map(|view| frame.core.read().progress(&frame.stage, view, frame.now_ms).0);
+                view.map(|view| frame.core.read().progress(&frame.diagram, view, frame.now_ms).0);
             (Subject::Queue(queue), name, queue_name(shared, queue), lag)
         }
         RowKey::MessageGroup(group) => {
@@ -312,5 +312,5 @@ fn label(frame: &Frame, shared: &Shared, key: RowKey) -> Label {
 
 /// Returns the colour of a message's message group.
 pub(crate) fn hue(shared: &Shared, msg: MsgId) -> Hue {
-    Hue(stage::hue(&shared.names, shared.message(msg).series))
+    Hue(diagram::hue(&shared.names, shared.message(msg).series))
 }

@@ -44,8 +44,8 @@ pub(crate) fn Verdicts(props: &Props) -> Html {
     let Chip { class, mark, words, title } = Chip::worst(frame, &status);
 
     // The player is too small for the diagram's own note of a stall.
-    let queues = frame.stage.queues.iter().filter(|_| is_embedded());
-    let stall = |queue| frame.core.read().progress(&frame.stage, queue, frame.now_ms).1;
+    let queues = frame.diagram.queues.iter().filter(|_| is_embedded());
+    let stall = |queue| frame.core.read().progress(&frame.diagram, queue, frame.now_ms).1;
     let stalled: Vec<_> =
         queues.filter_map(|queue| Some((&*queue.name, Some(stall(queue)?.from_ms)))).collect();
 
@@ -168,7 +168,7 @@ impl Chip {
         let is_breached = |guarantee| {
             status.verdicts.iter().any(|one| one.guarantee == guarantee && one.breaches > 0)
         };
-        let failed: u32 = frame.stage.producers.iter().map(|producer| producer.failed).sum();
+        let failed: u32 = frame.diagram.producers.iter().map(|producer| producer.failed).sum();
 
         if let Some((words, _)) = broken(frame, &status.verdicts).into_iter().next() {
             Self { class: "broken", mark: Icon::Broken, words, title: None }

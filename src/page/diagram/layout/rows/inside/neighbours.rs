@@ -89,14 +89,14 @@ fn in_brief<'a>(context: &Context<'_>, consumer: &'a Consumer) -> (Option<&'a Ta
         // The figures of one call among several would pass for those of the consumer.
         Some(task) if !task.is_routine() && (calls <= 1 || task.note.tone != Tone::Quiet) => {
             let note = task.note.words.first().filter(|note| note.countdown.is_none());
-            let long = note.map(|note| context.stage.joined(&task.title, &note.text));
+            let long = note.map(|note| context.labels.joined(&task.title, &note.text));
             Status::new(Tone::Quiet, long.iter().chain(task.titles()))
         }
         _ if calls > 1 => {
             let running = context.inside_text().running(calls);
             let row = context.scene.rows.iter().find(|row| row.group == consumer.group);
             let group = row.filter(|_| context.scene.group_name.is_none()).map(|row| &row.reader);
-            let named = group.map(|group| context.stage.joined(group, &running));
+            let named = group.map(|group| context.labels.joined(group, &running));
             Status::new(Tone::Quiet, named.into_iter().chain([running]))
         }
         _ => consumer.status.clone(),
@@ -109,7 +109,7 @@ fn in_brief<'a>(context: &Context<'_>, consumer: &'a Consumer) -> (Option<&'a Ta
         if let Some(mut longest) =
             status.words.first().filter(|own| own.countdown.is_none()).cloned()
         {
-            longest.text = context.stage.joined(&longest.text, &count);
+            longest.text = context.labels.joined(&longest.text, &count);
             status.words.insert(0, longest);
         }
     }

@@ -106,11 +106,11 @@ fn draw(frame: &Frame, width: u32, range: Range, data: &mut Charts) -> Cached {
         };
     }
     let core = frame.core.read();
-    let group = GroupId(frame.stage.group.as_ref().map_or(0, |group| group.index) as u16);
+    let group = GroupId(frame.diagram.group.as_ref().map_or(0, |group| group.index) as u16);
     let world = core.session.world();
     let (from_ms, end_ms) = range.span(frame.now_ms, core.timeline.last_ms());
     data.update(core.session.facts(), frame.generation, world, group, from_ms);
-    let queues: Vec<_> = frame.stage.queues.iter().map(|queue| queue.queue).collect();
+    let queues: Vec<_> = frame.diagram.queues.iter().map(|queue| queue.queue).collect();
     let view = data.view(&core.processed, world, &queues, frame.now_ms);
     let columns = if fits_two_columns(width) { 2 } else { 1 };
     let inner = ((width - GAP_PX * (columns - 1)) / columns).saturating_sub(2 * PADDING_PX + 2);

@@ -100,7 +100,7 @@ fn project(frame: &Frame, messages: usize, data: &mut Order) -> OrderView {
     }
     let core = frame.core.read();
     let world = core.session.world();
-    let Some(group) = frame.stage.group.as_ref().map(|group| GroupId(group.index as u16)) else {
+    let Some(group) = frame.diagram.group.as_ref().map(|group| GroupId(group.index as u16)) else {
         return OrderView::default();
     };
     data.update(core.session.facts(), frame.generation, world, group);

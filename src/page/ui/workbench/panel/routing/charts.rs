@@ -1,8 +1,8 @@
 //! Routing charts: load per queue before and after a resize, the share of groups that move under
 //! each function, and the `Math.abs` overflow pitfall.
 
+use lockstep_view::diagram::NO_HUE;
 use lockstep_view::routing::{trap, Load, TrapCell, MIN_VALUE_TEXT};
-use lockstep_view::stage::NO_HUE;
 use yew::prelude::*;
 
 use super::super::views::card;

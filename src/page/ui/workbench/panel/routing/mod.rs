@@ -4,11 +4,11 @@
 use std::rc::Rc;
 
 use lockstep_sim::rules::routing::Sdk;
+use lockstep_view::diagram::{hue, Rule, NO_HUE};
 use lockstep_view::routing::{
     hot_load, load, moving, names, rows, Function, Landing, Load, Names, NamesProblem, Row,
     MAX_QUEUES,
 };
-use lockstep_view::stage::{hue, Rule, NO_HUE};
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -89,18 +89,18 @@ fn of_run(frame: &Frame) -> RunDefaults {
     });
     let mut keys: Vec<(String, String, u8)> = keyed.collect();
     if keys.is_empty() {
-        // Before the run starts no groups are known, so take them from the stage's ports.
-        let port = |port: &lockstep_view::stage::PortView| {
+        // Before the run starts no groups are known, so take them from the diagram's ports.
+        let port = |port: &lockstep_view::diagram::PortView| {
             (port.key.to_string(), port.letter.to_string(), port.hue)
         };
-        keys = frame.stage.ports.iter().map(port).filter(|(key, ..)| !key.is_empty()).collect();
+        keys = frame.diagram.ports.iter().map(port).filter(|(key, ..)| !key.is_empty()).collect();
     }
     let consistent =
-        |port: &lockstep_view::stage::PortView| matches!(port.rule, Rule::Consistent { .. });
+        |port: &lockstep_view::diagram::PortView| matches!(port.rule, Rule::Consistent { .. });
     RunDefaults {
         keys,
-        queues: frame.stage.topic.as_ref().map_or(4, |topic| topic.write_queues.max(1)),
-        function: match frame.stage.ports.first() {
+        queues: frame.diagram.topic.as_ref().map_or(4, |topic| topic.write_queues.max(1)),
+        function: match frame.diagram.ports.first() {
             Some(port) if consistent(port) => Function::Proxy,
             _ => Function::ByHash,
         },

@@ -1,4 +1,4 @@
-//! Entry point of the stage projection: builds a [`StageView`] from a [`World`].
+//! Entry point of the diagram projection: builds a [`DiagramView`] from a [`World`].
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -20,12 +20,12 @@ use super::producers::{ports, producers};
 use super::queues::queues;
 use super::shelf::{folded, halves, shelf, tray};
 use super::{
-    hue, BrokerView, ConsumerView, GroupView, Named, ProxyView, StageView, TokenLocation,
+    hue, BrokerView, ConsumerView, DiagramView, GroupView, Named, ProxyView, TokenLocation,
     TokenState, TokenView, TopicView,
 };
 use crate::history::History;
 
-/// Display options of the stage projection.
+/// Display options of the diagram projection.
 pub struct Options<'a> {
     /// Index of the selected consumer group.
     pub group: usize,
@@ -46,11 +46,11 @@ pub struct Options<'a> {
     pub history: &'a History,
 }
 
-/// Projects the current state of `world` onto the stage.
-pub fn project(world: &World, options: &Options<'_>) -> StageView {
+/// Projects the current state of `world` onto the diagram.
+pub fn project(world: &World, options: &Options<'_>) -> DiagramView {
     let scene = Scene::new(world, options);
     let Some(scene) = scene else {
-        return StageView { now_ms: world.now_ms(), ..StageView::default() };
+        return DiagramView { now_ms: world.now_ms(), ..DiagramView::default() };
     };
     let mut tokens = Tokens::default();
     let ports = ports(&scene);
@@ -60,7 +60,7 @@ pub fn project(world: &World, options: &Options<'_>) -> StageView {
     correct_stalls(&scene, &mut queues, &consumers);
     add_tokens(&scene, &consumers, &mut tokens);
     let ports = super::producers::former(ports, &queues, &scene);
-    StageView {
+    DiagramView {
         now_ms: world.now_ms(),
         topic: Some(scene.topic_view()),
         group: scene.group_view(),
@@ -270,7 +270,7 @@ fn is_pop(world: &World, group: GroupId) -> bool {
     }
 }
 
-/// Collector of the stage's tokens. Further tokens of the same message are numbered as copies.
+/// Collector of the diagram's tokens. Further tokens of the same message are numbered as copies.
 #[derive(Default)]
 pub(super) struct Tokens {
     list: Vec<TokenView>,

@@ -1,4 +1,4 @@
-//! Tests of the stage projection on small runs.
+//! Tests of the diagram projection on small runs.
 
 mod pop;
 mod strips;
@@ -27,12 +27,12 @@ run until 60s
 ";
 
 /// Runs a scenario until `at_ms` and projects it with `columns` slots per queue.
-fn stage(text: &str, at_ms: Ms, columns: usize) -> StageView {
-    stage_of(text, at_ms, columns, None)
+fn diagram(text: &str, at_ms: Ms, columns: usize) -> DiagramView {
+    diagram_of(text, at_ms, columns, None)
 }
 
-/// Like [`stage`], with the topic to draw as queues.
-fn stage_of(text: &str, at_ms: Ms, columns: usize, topic: Option<&str>) -> StageView {
+/// Like [`diagram`], with the topic to draw as queues.
+fn diagram_of(text: &str, at_ms: Ms, columns: usize, topic: Option<&str>) -> DiagramView {
     let program = lockstep_scenario::load(text).expect("the text is right");
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(at_ms);
@@ -63,19 +63,19 @@ fn named(list: &[(&str, SlotState)]) -> Vec<(String, SlotState)> {
 
 #[test]
 fn any_topic_can_be_selected() {
-    let topic = |view: &StageView| view.topic.as_ref().map(|topic| topic.name.to_string());
-    let folded = |view: &StageView| -> Vec<String> {
+    let topic = |view: &DiagramView| view.topic.as_ref().map(|topic| topic.name.to_string());
+    let folded = |view: &DiagramView| -> Vec<String> {
         view.folded.iter().map(|topic| topic.name.to_string()).collect()
     };
-    let usual = stage(POISON, 5_000, 8);
+    let usual = diagram(POISON, 5_000, 8);
     assert_eq!((topic(&usual), folded(&usual)), (Some("orders".into()), vec!["timeouts".into()]));
-    let other = stage_of(POISON, 5_000, 8, Some("timeouts"));
+    let other = diagram_of(POISON, 5_000, 8, Some("timeouts"));
     assert_eq!((topic(&other), folded(&other)), (Some("timeouts".into()), vec!["orders".into()]));
     assert_eq!(other.queues.len(), 1);
     assert!(other.group.is_none() && other.consumers.is_empty(), "nobody reads it");
     // With several groups, the topic's subscriber is shown regardless of the selection.
     let two = format!("{POISON}topic bills FIFO 2 queues\ngroup audit reads bills orderly\nconsumer a1 in audit\n");
-    let bills = stage_of(&two, 5_000, 8, Some("bills"));
+    let bills = diagram_of(&two, 5_000, 8, Some("bills"));
     assert_eq!(bills.group.as_ref().map(|group| group.name.to_string()), Some("audit".into()));
     assert_eq!(bills.queues.len(), 2);
 }
@@ -83,7 +83,7 @@ fn any_topic_can_be_selected() {
 #[test]
 fn suspended_queue_shows_failed_and_blocked_messages() {
     use SlotState::{Blocked, Done, Retry};
-    let view = stage(POISON, 5_000, 8);
+    let view = diagram(POISON, 5_000, 8);
     let q1 = &view.queues[1];
     let expected = [("A1", Done), ("B1", Done), ("A2", Retry(1)), ("B2", Blocked), ("A3", Blocked)];
     assert_eq!(states(q1), named(&expected));
@@ -102,7 +102,7 @@ fn suspended_queue_shows_failed_and_blocked_messages() {
 fn message_consumed_past_a_suspended_group_is_done() {
     use SlotState::{Blocked, Done, Retry};
     let text = format!("blocking message-group\n{POISON}");
-    let view = stage(&text, 5_500, 8);
+    let view = diagram(&text, 5_500, 8);
     let q1 = &view.queues[1];
     // B2 is acknowledged but follows A2, so the consumer offset has not passed it.
     let expected = [("A1", Done), ("B1", Done), ("A2", Retry(1)), ("B2", Done), ("A3", Blocked)];
@@ -113,7 +113,7 @@ fn message_consumed_past_a_suspended_group_is_done() {
 
 #[test]
 fn a_message_in_flight_leaves_its_slot_and_has_one_token() {
-    let view = stage(POISON, 3_100, 8);
+    let view = diagram(POISON, 3_100, 8);
     let q1 = &view.queues[1];
     assert_eq!(q1.slots[0].state, SlotState::Away);
     assert_eq!(q1.slots[1].state, SlotState::Ready);
@@ -125,7 +125,7 @@ fn a_message_in_flight_leaves_its_slot_and_has_one_token() {
         TokenState::InFlight { from_ms: 3_000, until_ms: 3_600, again: false }
     );
     // During the retry the queue is still reported as stalled.
-    let view = stage(POISON, 6_000, 8);
+    let view = diagram(POISON, 6_000, 8);
     assert!(
         matches!(&view.queues[1].stands, Some(StallCause::Retrying { name }) if &*name.label == "A2")
     );
@@ -133,7 +133,7 @@ fn a_message_in_flight_leaves_its_slot_and_has_one_token() {
 
 #[test]
 fn ports_show_their_rule_before_the_first_send() {
-    let view = stage(POISON, 0, 8);
+    let view = diagram(POISON, 0, 8);
     let letters: Vec<(&str, Option<usize>, u8)> =
         view.ports.iter().map(|port| (&*port.letter, port.queue, port.hue)).collect();
     assert_eq!(letters, [("A", Some(1), 0), ("B", Some(1), 1)]);
@@ -148,7 +148,7 @@ fn producer_shows_its_remaining_load() {
     let text = "topic orders FIFO 2 queues\ngroup billing reads orders orderly\n\
         producer p1 selects by hash\nconsumer c1 in billing\n\
         at 2s p1 sends 40 messages over 4 groups, 10 a second\nrun until 20s\n";
-    let load = |at_ms| stage(text, at_ms, 8).producers[0].load;
+    let load = |at_ms| diagram(text, at_ms, 8).producers[0].load;
     assert_eq!(load(500), Some(LoadView { left: 40, at_ms: Some(2_000) }));
     assert_eq!(load(2_950), Some(LoadView { left: 30, at_ms: None }));
     assert_eq!(load(7_000), None);
@@ -156,7 +156,7 @@ fn producer_shows_its_remaining_load() {
 
 #[test]
 fn shelf_lists_delayed_messages_and_the_next_due() {
-    let view = stage(POISON, 2_000, 8);
+    let view = diagram(POISON, 2_000, 8);
     let held: Vec<(u8, u32, Option<Ms>)> = view
         .shelf
         .levels
@@ -169,7 +169,7 @@ fn shelf_lists_delayed_messages_and_the_next_due() {
     assert_eq!(view.shelf.levels[16].text.as_ref(), "1h");
     let next = view.shelf.next.as_ref().map(|(name, due)| (&*name.label, *due, name.hue));
     assert_eq!(next, Some(("T1", 11_000, NO_HUE)));
-    let later = stage(POISON, 12_000, 8);
+    let later = diagram(POISON, 12_000, 8);
     assert_eq!(later.folded[0].stored, 1);
     assert_eq!(later.shelf.next.map(|(name, _)| name.label.to_string()).as_deref(), Some("T2"));
 }
@@ -184,7 +184,7 @@ consumer c1 in billing
 at 3s p1 sends A1..A40
 run until 60s
 ";
-    let view = stage(text, 4_000, 8);
+    let view = diagram(text, 4_000, 8);
     let queue = &view.queues[0];
     let offsets: Vec<i64> = queue.slots.iter().map(|slot| slot.offset).collect();
     assert_eq!(offsets, [0, 1, 2, 3, 4, 39]);
@@ -194,7 +194,7 @@ run until 60s
 #[test]
 fn a_lock_outlives_its_owner() {
     let text = POISON.replace("at 30s", "at 10s c1 crashes\nat 30s");
-    let view = stage(&text, 12_000, 8);
+    let view = diagram(&text, 12_000, 8);
     let q1 = &view.queues[1];
     assert_eq!(q1.stands, Some(StallCause::OwnerGone));
     assert_eq!(q1.since_ms, Some(10_000));
@@ -210,7 +210,7 @@ fn a_lock_outlives_its_owner() {
 
 #[test]
 fn nothing_is_shown_of_an_empty_world() {
-    let view = stage("run until 1s\n", 500, 8);
+    let view = diagram("run until 1s\n", 500, 8);
     assert!(view.topic.is_none() && view.queues.is_empty() && view.tokens.is_empty());
 }
 
@@ -228,7 +228,7 @@ run until 20s
 
 #[test]
 fn consumer_without_commit_is_idle_as_not_committed() {
-    let state = |text: &str, at_ms: Ms| stage(text, at_ms, 8).queues[0].rows[0].state.clone();
+    let state = |text: &str, at_ms: Ms| diagram(text, at_ms, 8).queues[0].rows[0].state.clone();
     assert_eq!(state(NO_AUTO_COMMIT, 2_900), RowState::Idle(Idle::NothingToPull));
     assert_eq!(state(NO_AUTO_COMMIT, 4_000), RowState::Idle(Idle::NotCommitted));
     assert!(matches!(state(NO_AUTO_COMMIT, 9_000), RowState::Handling { .. }));
@@ -254,14 +254,14 @@ run until 20s
 
 #[test]
 fn unstored_message_is_initialised() {
-    let view = stage(DEAD_LETTER, 3_200, 8);
+    let view = diagram(DEAD_LETTER, 3_200, 8);
     let of_a1: Vec<_> = view.tokens.iter().filter(|t| &*t.name.label == "A1").collect();
     assert!(matches!(of_a1[..], [TokenView { state: TokenState::Initialised, .. }]), "{of_a1:?}");
 }
 
 #[test]
 fn dead_letter_is_marked_in_its_slot() {
-    let states_at = |at_ms| states(&stage(DEAD_LETTER, at_ms, 8).queues[0]);
+    let states_at = |at_ms| states(&diagram(DEAD_LETTER, at_ms, 8).queues[0]);
     assert_eq!(states_at(8_900)[1], ("A2".to_owned(), SlotState::Away));
     let expected = [("A1", SlotState::Done), ("A2", SlotState::Dead), ("A3", SlotState::Done)];
     assert_eq!(states_at(12_000), named(&expected));
@@ -280,7 +280,7 @@ at 5s c1 joins billing
 at 10s p1 sends A3
 run until 20s
 ";
-    let queue = &stage(text, 12_000, 8).queues[0];
+    let queue = &diagram(text, 12_000, 8).queues[0];
     let passed = SlotState::Passed;
     assert_eq!(states(queue), named(&[("A1", passed), ("A2", passed), ("A3", SlotState::Done)]));
 }
@@ -288,7 +288,7 @@ run until 20s
 #[test]
 fn other_groups_show_local_offsets_and_unique_marks() {
     // At 4 s o1 has consumed A1 but has not committed the offset to the broker.
-    let view = stage(DEAD_LETTER, 4_000, 8);
+    let view = diagram(DEAD_LETTER, 4_000, 8);
     let group = view.group.as_ref().expect("there are groups");
     assert_eq!((group.mark, view.other_groups[0].group.mark), ('b', 'o'));
     assert_eq!(view.queues[0].others, [('o', 1)]);
@@ -299,7 +299,7 @@ fn delayed_half_and_rejected_messages_are_counted() {
     let text = include_str!(
         "../../../../tests/data/scenarios/regressions/producers/five-types-of-topics.scn"
     );
-    let view = stage(text, 7_500, 8);
+    let view = diagram(text, 7_500, 8);
     let folded: Vec<_> =
         view.folded.iter().map(|t| (&*t.name, t.stored, t.scheduled, t.halves)).collect();
     let expected = [
@@ -310,7 +310,7 @@ fn delayed_half_and_rejected_messages_are_counted() {
     ];
     assert_eq!(folded, expected);
     assert_eq!(view.proxies[0].refused, 3);
-    let end = stage(text, 17_000, 8);
+    let end = diagram(text, 17_000, 8);
     let refused: Vec<_> =
         end.producers.iter().map(|p| (&*p.name, p.grpc, p.failed, p.refused)).collect();
     // `sdk` validates the message type itself; nothing validates the sends of `old`.
@@ -326,7 +326,7 @@ fn delayed_half_and_rejected_messages_are_counted() {
 #[test]
 fn multi_message_request_has_its_own_port() {
     let text = include_str!("../../../../www/lessons/02-4-two-in-one-request.scn");
-    let view = stage(text, 0, 8);
+    let view = diagram(text, 0, 8);
     let rules: Vec<(&str, Option<usize>)> =
         view.ports.iter().map(|port| (&*port.letter, port.queue)).collect();
     // A single message is routed by its message group; for two, the proxy ignores the group.
@@ -334,26 +334,26 @@ fn multi_message_request_has_its_own_port() {
     assert_eq!(view.ports[1].rule, Rule::RoundRobin);
     assert_eq!(view.producers[0].wires.len(), 2);
     let fixed = text.replace("model      5.3", "model 5.3\nset multiMessageKeepsGroup 1");
-    assert_eq!(stage(&fixed, 0, 8).ports.len(), 1);
+    assert_eq!(diagram(&fixed, 0, 8).ports.len(), 1);
 }
 
 #[test]
 fn a_run_without_delays_has_no_shelf() {
     let orderly = include_str!("../../../../www/lessons/01-3-offsets-and-lag.scn");
-    assert!(stage(orderly, 2_000, 8).shelf.levels.is_empty());
+    assert!(diagram(orderly, 2_000, 8).shelf.levels.is_empty());
     let delayed =
         orderly.replace("p1 sends A1 A2, every 1s", "p1 sends A1 A2, every 1s, delay level 3");
-    assert!(!stage(&delayed, 2_000, 8).shelf.levels.is_empty());
+    assert!(!diagram(&delayed, 2_000, 8).shelf.levels.is_empty());
     // An old release sends a message back with a delay when its attempts are exhausted.
     let old = include_str!("../../../../www/lessons/05-3-max-reconsume-5.0.scn");
-    assert!(stage(old, 60_000, 8).shelf.levels.iter().any(|level| level.count > 0));
+    assert!(diagram(old, 60_000, 8).shelf.levels.iter().any(|level| level.count > 0));
     // Retries of a concurrent listener go through the delay levels.
     let concurrent = orderly.replace("orderly", "concurrent");
-    assert!(!stage(&concurrent, 2_000, 8).shelf.levels.is_empty());
+    assert!(!diagram(&concurrent, 2_000, 8).shelf.levels.is_empty());
 }
 
 /// Returns the queue count and target queue of each port.
-fn counted(view: &StageView) -> Vec<(u32, Option<usize>)> {
+fn counted(view: &DiagramView) -> Vec<(u32, Option<usize>)> {
     let count = |port: &PortView| match port.rule {
         Rule::Remainder { n, .. } | Rule::Consistent { n, .. } => (n, port.queue),
         _ => (0, port.queue),
@@ -382,16 +382,16 @@ run until 70s
     let classic = text(" selects by hash");
     for (at_ms, expected) in [(3_500, (4, Some(2))), (5_500, (4, Some(2))), (40_000, (8, Some(6)))]
     {
-        assert_eq!(counted(&stage(&classic, at_ms, 8)), [expected], "at {at_ms}");
+        assert_eq!(counted(&diagram(&classic, at_ms, 8)), [expected], "at {at_ms}");
     }
     // For a gRPC client the proxy caches the route and refreshes it on the first use after 20 s.
     let grpc = format!("{}at 30s p1 sends A3\n", text(""));
-    assert_eq!(counted(&stage(&grpc, 5_500, 8))[0].0, 4);
-    assert_eq!(counted(&stage(&grpc, 29_000, 8))[0].0, 4);
-    assert_eq!(counted(&stage(&grpc, 31_000, 8))[0].0, 8);
+    assert_eq!(counted(&diagram(&grpc, 5_500, 8))[0].0, 4);
+    assert_eq!(counted(&diagram(&grpc, 29_000, 8))[0].0, 4);
+    assert_eq!(counted(&diagram(&grpc, 31_000, 8))[0].0, 8);
     // The order conf determines the queues, regardless of what the brokers have.
     let conf = format!("order-conf of orders is broker:2\n{}", text(" selects by hash"));
-    assert_eq!(counted(&stage(&conf, 5_500, 8))[0].0, 2);
+    assert_eq!(counted(&diagram(&conf, 5_500, 8))[0].0, 2);
 }
 
 #[test]
@@ -407,10 +407,10 @@ at 3.9s p1 sends A1, travel 2s
 at 4s orders 8 queues
 run until 20s
 ";
-    let lit = stage(text, 5_500, 8);
+    let lit = diagram(text, 5_500, 8);
     assert!(lit.ports[0].lit);
     assert_eq!(lit.ports[0].queue, Some(2));
-    assert_eq!(stage(text, 6_500, 8).ports[0].queue, Some(6));
+    assert_eq!(diagram(text, 6_500, 8).ports[0].queue, Some(6));
 }
 
 #[test]
@@ -430,7 +430,7 @@ at 5s old sends P2
 at 5s old sends A2, travel 500ms
 run until 20s
 ";
-    let view = stage(text, 5_100, 8);
+    let view = diagram(text, 5_100, 8);
     let mut ports: Vec<(&str, Option<usize>, bool)> =
         view.ports.iter().map(|port| (&*port.letter, port.queue, port.proxied)).collect();
     ports.sort_unstable();
@@ -457,8 +457,8 @@ consumer c1 in billing
 at 3s p1 sends A1, delay level 3
 run until 20s
 ";
-    assert_eq!(stage(text, 5_000, 8).shelf.queue, Some(1));
-    assert_eq!(stage(text, 2_000, 8).shelf.queue, None);
+    assert_eq!(diagram(text, 5_000, 8).shelf.queue, Some(1));
+    assert_eq!(diagram(text, 2_000, 8).shelf.queue, None);
 }
 
 #[test]
@@ -472,9 +472,10 @@ producer p2 to audit
 at 1s p1 sends 100 messages over 30 groups, 20 a second
 at 1s p2 sends 100 messages over 30 groups, 20 a second
 ";
-    let portless = |view: StageView| view.producers.iter().map(|p| p.portless).collect::<Vec<_>>();
-    assert_eq!(portless(stage(text, 500, 8)), [true, false]);
-    assert_eq!(portless(stage(POISON, 500, 8)), [false]);
+    let portless =
+        |view: DiagramView| view.producers.iter().map(|p| p.portless).collect::<Vec<_>>();
+    assert_eq!(portless(diagram(text, 500, 8)), [true, false]);
+    assert_eq!(portless(diagram(POISON, 500, 8)), [false]);
 }
 
 #[test]
@@ -487,7 +488,7 @@ fn a_delayed_send_opens_no_slot_in_its_queue() {
         while session.world().producers[0].sending.is_empty() {
             assert!(session.step());
         }
-        crate::test_runs::stage(&session, 0).queues[0].arriving
+        crate::test_runs::diagram(&session, 0).queues[0].arriving
     };
     assert_eq!(arriving(""), 1);
     assert_eq!(arriving(", delay level 3"), 0);
@@ -497,8 +498,8 @@ fn a_delayed_send_opens_no_slot_in_its_queue() {
 fn concurrent_broadcasting_shows_no_retries() {
     let clustering = "topic T 1 queue\ngroup G reads T concurrent\nconsumer c1 in G\n";
     let retries = |text: &str| {
-        let view = stage(text, 5_000, 12);
-        (view.tray.limit, view.shelf == StageView::default().shelf)
+        let view = diagram(text, 5_000, 12);
+        (view.tray.limit, view.shelf == DiagramView::default().shelf)
     };
     assert_eq!(retries(clustering), (Some(16), false));
     assert_eq!(

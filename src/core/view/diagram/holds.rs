@@ -47,7 +47,7 @@ pub struct HeldView {
     pub queue: MessageQueue,
     /// Queue offset.
     pub offset: i64,
-    /// Index of the queue in [`super::StageView::queues`].
+    /// Index of the queue in [`super::DiagramView::queues`].
     pub queue_index: Option<usize>,
     /// Delivery time.
     pub from_ms: Ms,

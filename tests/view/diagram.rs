@@ -1,11 +1,11 @@
 //! For every lesson and report, at many times, for each consumer group: the
-//! stage view is consistent.
+//! diagram view is consistent.
 
 use std::path::Path;
 
 use lockstep_sim::session::Session;
+use lockstep_view::diagram::{project, DiagramView, Options, SlotState, TokenLocation};
 use lockstep_view::history::History;
-use lockstep_view::stage::{project, Options, SlotState, StageView, TokenLocation};
 
 use crate::support;
 
@@ -13,7 +13,7 @@ use crate::support;
 const LOOKS: i64 = 24;
 
 /// Inconsistencies in a view.
-fn faults(view: &StageView) -> Vec<String> {
+fn faults(view: &DiagramView) -> Vec<String> {
     let mut faults = Vec::new();
     for queue in &view.queues {
         let name = &queue.name;
@@ -87,7 +87,7 @@ fn look(path: &Path) -> Vec<String> {
 }
 
 #[test]
-fn stage_is_consistent() {
+fn diagram_is_consistent() {
     let mut all = support::files("www/lessons");
     all.extend(support::files("tests/data/scenarios/reports"));
     assert!(all.len() > 50, "the scenarios are missing");

@@ -1,4 +1,4 @@
-//! View model of the stage, the page's main diagram: producers, routing, queues, locks, consumers,
+//! View model of the diagram: producers, routing, queues, locks, consumers,
 //! delayed messages and dead letters, for one consumer group at one point in time.
 //!
 //! A queue is drawn with one *slot* per message; a *strip* is its compact form, used when
@@ -82,9 +82,9 @@ pub struct Named {
     pub hue: u8,
 }
 
-/// The stage at one point in time.
+/// The diagram at one point in time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StageView {
+pub struct DiagramView {
     /// Simulation time.
     pub now_ms: Ms,
     /// The topic whose queues are drawn.
@@ -129,7 +129,7 @@ pub struct BrokerView {
     pub name: Rc<str>,
     /// Whether the broker is running.
     pub up: bool,
-    /// Index of its first queue, or its master's, in [`StageView::queues`].
+    /// Index of its first queue, or its master's, in [`DiagramView::queues`].
     pub first_queue: usize,
 }
 
@@ -172,7 +172,7 @@ pub struct GroupView {
     pub pop: bool,
     /// `consumeMessageOrderly`: POP delivers the group's messages in order.
     pub pop_orderly: bool,
-    /// Index in [`StageView::groups`].
+    /// Index in [`DiagramView::groups`].
     pub index: usize,
     /// Unique letter that marks the group's offset on the queues.
     pub mark: char,
@@ -202,7 +202,7 @@ pub struct ProducerView {
     /// Whether it sends to the topic without a port, because its message groups come from a load or
     /// are too many.
     pub portless: bool,
-    /// Ports that it sends through: the index in [`StageView::ports`], and whether a send is in
+    /// Ports that it sends through: the index in [`DiagramView::ports`], and whether a send is in
     /// flight there.
     pub wires: Vec<(usize, bool)>,
 }
@@ -272,7 +272,7 @@ pub struct PortView {
     pub rule: Rule,
     /// Selected index among the write queues of all brokers; `None` for round robin.
     pub index: Option<u32>,
-    /// Index of the target queue in [`StageView::queues`]; `None` for round robin.
+    /// Index of the target queue in [`DiagramView::queues`]; `None` for round robin.
     pub queue: Option<usize>,
     /// Another queue that still holds messages of the group, from before the queue count changed.
     pub former: Option<usize>,

@@ -27,7 +27,7 @@ pub(crate) const JOINER: &str = "joiner";
 pub(crate) const WAITER: &str = "waiter";
 
 /// A run under construction.
-pub(crate) struct Stage {
+pub(crate) struct Fixture {
     model: Model,
     journal: Vec<(Ms, Command)>,
 }
@@ -53,13 +53,13 @@ impl Default for Script<'_> {
     }
 }
 
-impl Stage {
+impl Fixture {
     /// A topic with `queues` queues and a consumer group with an orderly listener that needs no time.
     pub(crate) fn new(version: Version, queues: u16) -> Self {
         Self::with(version, queues, queues, ListenerKind::Orderly)
     }
 
-    /// As [`Stage::new`], with different queue counts and any listener.
+    /// As [`Fixture::new`], with different queue counts and any listener.
     pub(crate) fn with(
         version: Version,
         read_queues: u16,
@@ -81,17 +81,17 @@ impl Stage {
         Self { model: Model::of(version), journal }
     }
 
-    /// As [`Stage::new`], with a subscription to one tag.
+    /// As [`Fixture::new`], with a subscription to one tag.
     pub(crate) fn tagged(version: Version, queues: u16, tag: &str) -> Self {
-        let mut stage = Self::new(version, queues);
-        for (_, command) in &mut stage.journal {
+        let mut fixture = Self::new(version, queues);
+        for (_, command) in &mut fixture.journal {
             if let Command::CreateGroup { subscriptions, .. } = command {
                 for subscription in subscriptions {
                     subscription.tags = vec![tag.to_owned()];
                 }
             }
         }
-        stage
+        fixture
     }
 
     /// The model, for overriding a constant.

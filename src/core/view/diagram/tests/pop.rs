@@ -1,4 +1,4 @@
-//! Tests of the stage with gRPC/POP: order blocks, held messages, minimum offsets, resets, and
+//! Tests of the diagram with gRPC/POP: order blocks, held messages, minimum offsets, resets, and
 //! several groups and brokers.
 
 use super::*;
@@ -13,11 +13,11 @@ at 3s p1 sends A1 B1 A2 B2
 run until 60s
 ";
 
-fn hold(view: &StageView, consumer: usize) -> &HoldView {
+fn hold(view: &DiagramView, consumer: usize) -> &HoldView {
     view.consumers[consumer].holds.first().expect("it holds something")
 }
 
-fn place_of(view: &StageView, label: &str) -> Vec<(TokenLocation, TokenState)> {
+fn place_of(view: &DiagramView, label: &str) -> Vec<(TokenLocation, TokenState)> {
     let of = view.tokens.iter().filter(|token| &*token.name.label == label);
     of.map(|token| (token.place, token.state)).collect()
 }
@@ -25,7 +25,7 @@ fn place_of(view: &StageView, label: &str) -> Vec<(TokenLocation, TokenState)> {
 #[test]
 fn a_delivered_batch_is_with_its_consumer_and_blocks_the_queue() {
     // A1 was delivered alone to the pending receive; the rest form the next batch.
-    let view = stage(FIFO, 3_800, 8);
+    let view = diagram(FIFO, 3_800, 8);
     assert!(view.group.as_ref().is_some_and(|group| group.pop && group.pop_orderly));
     let queue = &view.queues[0];
     let expected = [
@@ -59,7 +59,7 @@ fn a_delivered_batch_is_with_its_consumer_and_blocks_the_queue() {
 
 #[test]
 fn a_failed_message_backs_off_in_its_client_and_holds_the_queue_back() {
-    let view = stage(FIFO, 5_000, 8);
+    let view = diagram(FIFO, 5_000, 8);
     let queue = &view.queues[0];
     let expected = [
         ("A1", SlotState::Done),
@@ -79,9 +79,9 @@ fn a_failed_message_backs_off_in_its_client_and_holds_the_queue_back() {
     assert_eq!((hold.attempt, hold.messages.len()), (2, 2));
     assert_eq!(hold.state, HoldState::BackOff { from_ms: 4_900, until_ms: 6_900 });
     assert_eq!(place_of(&view, "A2")[0].1, TokenState::Retry(1));
-    let again = stage(FIFO, 7_000, 8);
+    let again = diagram(FIFO, 7_000, 8);
     assert!(matches!(&again.queues[0].stands, Some(StallCause::Retrying { .. })));
-    assert_eq!(stage(FIFO, 20_000, 8).queues[0].lock, LockView::Open);
+    assert_eq!(diagram(FIFO, 20_000, 8).queues[0].lock, LockView::Open);
 }
 
 #[test]
@@ -96,11 +96,11 @@ at 2s c1 receives max-message-num 1, invisible-duration 10s
 at 4s c1 crashes
 run until 30s
 ";
-    let view = stage(text, 3_000, 8);
+    let view = diagram(text, 3_000, 8);
     assert_eq!(hold(&view, 0).state, HoldState::InHand);
     assert_eq!(place_of(&view, "A1")[0].1, TokenState::Held);
     assert_eq!(view.queues[0].stands, None);
-    let view = stage(text, 5_000, 8);
+    let view = diagram(text, 5_000, 8);
     assert!(matches!(&view.queues[0].stands, Some(StallCause::Unacknowledged { .. })));
     let hidden = SlotState::Invisible { from_ms: 2_000, until_ms: 12_000 };
     let expected = [("A1", hidden), ("A2", SlotState::Blocked), ("A3", SlotState::Blocked)];
@@ -108,7 +108,7 @@ run until 30s
     assert_eq!(view.queues[0].since_ms, Some(2_000));
     assert!(view.consumers.is_empty());
     // The lock-free timer has fired.
-    let view = stage(text, 13_000, 8);
+    let view = diagram(text, 13_000, 8);
     let expected =
         [("A1", SlotState::Retry(1)), ("A2", SlotState::Ready), ("A3", SlotState::Ready)];
     assert_eq!(states(&view.queues[0]), named(&expected));
@@ -134,7 +134,7 @@ at 4s c1 acks B1
 at 5s c1 receives await-duration 20s
 run until 30s
 ";
-    let view = stage(text, 6_000, 8);
+    let view = diagram(text, 6_000, 8);
     let consumer = &view.consumers[0];
     let held: Vec<_> =
         hold(&view, 0).messages.iter().map(|m| (&*m.name.label, m.until_ms)).collect();
@@ -159,7 +159,7 @@ at 1s p1 sends A1 A2 B1
 at 2s c1 receives max-message-num 1, invisible-duration 20s
 run until 30s
 ";
-    let view = stage(text, 3_000, 8);
+    let view = diagram(text, 3_000, 8);
     let expected = [("A1", SlotState::Away), ("A2", SlotState::Blocked), ("B1", SlotState::Ready)];
     assert_eq!(states(&view.queues[0]), named(&expected));
 }
@@ -178,14 +178,14 @@ at 3s c1 acks A2
 at 4s c1 crashes
 run until 30s
 ";
-    let view = stage(text, 5_000, 8);
+    let view = diagram(text, 5_000, 8);
     let queue = &view.queues[0];
     assert_eq!((queue.lock.clone(), queue.next), (LockView::None, 2));
     let hidden = SlotState::Invisible { from_ms: 2_000, until_ms: 12_000 };
     let expected = [("A1", hidden), ("A2", SlotState::Done), ("A3", SlotState::Ready)];
     assert_eq!(states(queue), named(&expected));
     // After the revive, the retry queue is drawn too.
-    let view = stage(text, 20_000, 8);
+    let view = diagram(text, 20_000, 8);
     let retry = view.queues.iter().find(|queue| queue.retry).expect("the retry topic is drawn");
     assert_eq!(states(retry), named(&[("A1", SlotState::Ready)]));
 }
@@ -201,10 +201,10 @@ at 1s p1 sends A1..A5
 at 3s reset billing in q0 to offset 4
 run until 60s
 ";
-    let view = stage(text, 4_000, 8);
+    let view = diagram(text, 4_000, 8);
     assert_eq!(view.queues[0].reset, Some(4));
     assert_eq!(view.queues[0].next, 4);
-    let later = stage(text, 60_000, 8);
+    let later = diagram(text, 60_000, 8);
     assert_eq!(later.queues[0].reset, None);
 }
 
@@ -221,10 +221,10 @@ at 4s c1 crashes
 at 6s reset billing in q0 to offset 0
 run until 60s
 ";
-    let view = stage(text, 5_000, 8);
+    let view = diagram(text, 5_000, 8);
     assert!(matches!(&view.queues[0].lock, LockView::Block { until_ms: 32_000, .. }));
     // The next receive discards the block and reads from the beginning.
-    let view = stage(text, 7_000, 8);
+    let view = diagram(text, 7_000, 8);
     let queue = &view.queues[0];
     assert_eq!(
         (queue.lock.clone(), queue.stands.clone(), queue.reset),
@@ -245,7 +245,7 @@ at 1s p1 sends A1..A8
 at 2s disk 90% full
 run until 3m
 ";
-    let view = stage(text, 120_000, 8);
+    let view = diagram(text, 120_000, 8);
     let queue = &view.queues[0];
     assert!(queue.min > 0 && queue.min < queue.max, "{} {}", queue.min, queue.max);
     assert_eq!((queue.first, queue.deleted), (queue.min - 2.min(queue.min), 2.min(queue.min)));
@@ -265,7 +265,7 @@ consumer a1 in audit grpc push
 at 3s p1 sends A1 A2
 run until 60s
 ";
-    let view = stage(text, 4_000, 8);
+    let view = diagram(text, 4_000, 8);
     assert_eq!(view.other_groups.len(), 1);
     let other = &view.other_groups[0];
     assert_eq!((&*other.group.name, other.group.pop), ("audit", true));
@@ -288,7 +288,7 @@ at 5s orders 1 write queue 2 read queues
 at 6s b2 stops
 run until 20s
 ";
-    let view = stage(text, 10_000, 8);
+    let view = diagram(text, 10_000, 8);
     let brokers: Vec<_> = view.brokers.iter().map(|b| (&*b.name, b.up, b.first_queue)).collect();
     assert_eq!(brokers, [("broker", true, 0), ("b2", false, 2)]);
     let queues: Vec<_> = view.queues.iter().map(|l| (&*l.name, l.readable, l.writable)).collect();
@@ -309,7 +309,7 @@ at 1s p1 sends A1 delay 20s
 at 2s p1 sends B1 in a transaction that stays open
 run until 30s
 ";
-    let view = stage(text, 5_000, 8);
+    let view = diagram(text, 5_000, 8);
     let wheel = &view.shelf.levels[0];
     assert_eq!((wheel.level, wheel.count, wheel.due_ms), (0, 1, Some(21_000)));
     assert_eq!(view.shelf.levels.len(), 19);

@@ -275,7 +275,7 @@ pub(super) fn producers(
     views
 }
 
-/// Whether a producer sends to the stage's topic at any time of the run.
+/// Whether a producer sends to the diagram's topic at any time of the run.
 fn sends_to_topic(scene: &Scene<'_>, sender: &Producer) -> bool {
     let names = &scene.world.shared.names;
     scene.options.journal.iter().any(|(_, command)| match command {

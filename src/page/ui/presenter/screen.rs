@@ -1,4 +1,4 @@
-//! The layer over the stage in presentation mode.
+//! The layer over the diagram in presentation mode.
 
 use std::rc::Rc;
 
@@ -15,9 +15,9 @@ pub(crate) struct Props {
     pub frame: Rc<Frame>,
 }
 
-/// Covers the stage with a slide of text.
+/// Covers the diagram with a slide of text.
 #[component]
-pub(crate) fn PresenterStage(Props { frame }: &Props) -> Html {
+pub(crate) fn PresenterScreen(Props { frame }: &Props) -> Html {
     let teaching = use_teaching();
     // A lesson's title gives way as soon as its run plays.
     let is_at_start = frame.now_ms == 0 && !frame.playing && frame.pair.is_none();

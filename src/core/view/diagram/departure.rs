@@ -1,10 +1,10 @@
 //! Removes the tokens that are travelling from their stations.
 
-use super::{SlotState, StageView, TokenLocation};
+use super::{DiagramView, SlotState, TokenLocation};
 use crate::itinerary::{Leg, Station};
 
-impl StageView {
-    /// Returns the stage without the resting tokens that these legs carry away. A leg of another
+impl DiagramView {
+    /// Returns the diagram without the resting tokens that these legs carry away. A leg of another
     /// consumer group takes nothing: the shown group still has its own delivery of the message.
     #[must_use]
     pub fn without_departures(mut self, legs: &[Leg]) -> Self {

@@ -23,7 +23,7 @@ pub(super) const TOPIC: &str = "T";
 pub(super) const GROUP: &str = "G";
 
 /// A running simulation.
-pub(super) struct Stage {
+pub(super) struct Fixture {
     pub world: World,
     pub journal: Vec<(Ms, Command)>,
     pub facts: Vec<(Ms, Fact)>,
@@ -49,7 +49,7 @@ pub(super) fn group(setting: PopSetting) -> (Ms, Command) {
     (0, Command::SetGroup { group: GROUP.into(), setting: GroupSetting::Pop(setting) })
 }
 
-impl Stage {
+impl Fixture {
     pub(super) fn new(model: Model, queues: u16, more: Vec<(Ms, Command)>) -> Self {
         let subscriptions = vec![Subscription { topic: TOPIC.into(), tags: Vec::new() }];
         let kind = TopicType::Fifo;
