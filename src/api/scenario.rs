@@ -4,7 +4,7 @@ use lockstep_analysis::explain::{resolve_later_subject, resolve_subject, About, 
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explain::unnamed;
-use lockstep_scenario::{warnings, Beat, Evidence, Lang, Program};
+use lockstep_scenario::{warnings, Evidence, Lang, LessonStep, Program};
 use lockstep_sim::session::Session;
 
 use crate::Issue;
@@ -42,12 +42,12 @@ impl Scenario {
     /// Returns a warning for each step heading that is too long for a lesson.
     pub fn long_headings(&self) -> Vec<Issue> {
         let mut warnings = Vec::new();
-        for step in &self.program.beats {
+        for step in &self.program.steps {
             let both = [Some(Lang::En), step.text.zh.as_ref().map(|_| Lang::Zh)];
             for lang in both.into_iter().flatten() {
                 let Some(count) = step.too_long(lang) else { continue };
                 let message = |text: CliText| {
-                    text.heading_too_long(count, Beat::HEADING_MAX, step.heading(lang))
+                    text.heading_too_long(count, LessonStep::HEADING_MAX, step.heading(lang))
                 };
                 warnings.push(Issue::new("long-heading", message).at_line(step.line));
             }

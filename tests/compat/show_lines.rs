@@ -7,7 +7,7 @@ const SOURCE: &str = include_str!("../data/compat/scenarios/show-parts.scn");
 /// Returns the declarations, and the line of each step.
 fn declared() -> (Presentation, Vec<u32>) {
     let program = load(SOURCE).expect("the file is valid");
-    let lines = program.beats.iter().map(|beat| beat.line).collect();
+    let lines = program.steps.iter().map(|step| step.line).collect();
     (load(SOURCE).unwrap().presentation, lines)
 }
 
@@ -61,7 +61,7 @@ fn steps_keep_their_time_charts() {
 #[test]
 fn a_folded_chart_keeps_its_rows() {
     let source = include_str!("../data/compat/scenarios/question-lines.scn");
-    let line = load(source).expect("the file is valid").beats[0].line;
+    let line = load(source).expect("the file is valid").steps[0].line;
     let declared = load(source).unwrap().presentation;
 
     let rows = [Subject::Message("A1".into())];
@@ -72,7 +72,7 @@ fn a_folded_chart_keeps_its_rows() {
 #[test]
 fn a_step_still_hides_the_cache() {
     let source = include_str!("../data/compat/scenarios/no-cache.scn");
-    let line = load(source).expect("the file is valid").beats[0].line;
+    let line = load(source).expect("the file is valid").steps[0].line;
     let declared = load(source).unwrap().presentation;
 
     assert_eq!(declared.part(line, Part::Cache), Some(false));

@@ -11,9 +11,9 @@ fn sample_compiles_to_the_expected_program() {
     assert_eq!(program.until_ms, 40_000);
     assert_eq!(program.title.get(Lang::Zh), "毒消息");
     assert_eq!(program.about.get(Lang::Zh), program.about.en);
-    assert_eq!(program.beats[0].heading(Lang::En), "A2 fails");
+    assert_eq!(program.steps[0].heading(Lang::En), "A2 fails");
     assert_eq!(
-        program.beats[0].rest(Lang::En),
+        program.steps[0].rest(Lang::En),
         "q1 is suspended for one second, and with it everything behind A2."
     );
     assert_eq!(program.asks[0].choices.iter().position(|c| c.right), Some(0));

@@ -279,8 +279,8 @@ fn lessons_are_checked() {
     );
     assert_eq!(problem("seed 1\nzh 一\n").code(), "nothing-above");
     assert_eq!(problem("note x\n").code(), "nothing-above");
-    let beat = "beat 1s Look.\nhint Further down.\n";
-    assert_eq!(problem(beat).kind, DiagnosticKind::NothingAbove { word: "hint" });
+    let step = "beat 1s Look.\nhint Further down.\n";
+    assert_eq!(problem(step).kind, DiagnosticKind::NothingAbove { word: "hint" });
     assert_eq!(problem("source x\nzh 甲\n").code(), "nothing-above");
     assert_eq!(problem("repaired a b\n").code(), "expected");
     assert_eq!(problem("goal Do it.\n").code(), "goal-without-when");

@@ -119,7 +119,7 @@ fn the_lines_change_neither_the_program_nor_other_translations() {
         ..program.clone()
     };
     assert_eq!(Ok(rest), load(&without.collect::<String>()));
-    assert_eq!(program.beats[0].text.get(Lang::Zh), "A1 已存储。");
+    assert_eq!(program.steps[0].text.get(Lang::Zh), "A1 已存储。");
     assert_eq!(program.goals[0].hints[0].get(Lang::Zh), "看。");
 }
 
@@ -203,7 +203,7 @@ beat 3s  Next.
 show     consumer Locks
 ";
     assert_eq!(normalize(text), text);
-    assert_eq!(load(text).expect("valid").beats[0].text.en, "The event is stored.");
+    assert_eq!(load(text).expect("valid").steps[0].text.en, "The event is stored.");
     assert_eq!(load(text).unwrap().presentation, Presentation::default());
     let named = load(&format!("{text}label label: Shop\n")).unwrap().presentation;
     assert_eq!(both(named.label("label")), Some(("Shop", "Shop")));

@@ -8,7 +8,7 @@ const GROUP: &str = "group g reads orders orderly\n";
 fn run(text: &str) -> impl PartialEq + std::fmt::Debug {
     let program = load(text).unwrap_or_else(|problems| panic!("{text}\n{problems:#?}"));
     let expected: Vec<_> = program.expectations.iter().map(|e| (e.line, e.text.clone())).collect();
-    let steps: Vec<_> = program.beats.iter().map(|beat| beat.at_ms).collect();
+    let steps: Vec<_> = program.steps.iter().map(|step| step.at_ms).collect();
     (program.commands, program.model, program.until_ms, expected, steps, program.asks)
 }
 

@@ -12,18 +12,18 @@ use crate::support::{program, texts};
 const FOLDER: &str = "src/page/state/lesson/generated";
 const HEADER: &str = "// Generated from www/lessons by `cargo xtask lessons`. Do not edit.";
 
-/// Base time for a lesson and additional time per beat, question and goal, in seconds.
+/// Base time for a lesson and additional time per step, question and goal, in seconds.
 const BASE_S: usize = 30;
-const BEAT_S: usize = 20;
-/// A beat of the core course also introduces terms.
-const CORE_BEAT_S: usize = 25;
+const STEP_S: usize = 20;
+/// A step of the core course also introduces terms.
+const CORE_STEP_S: usize = 25;
 const ASK_S: usize = 30;
 const GOAL_S: usize = 60;
 
 /// Estimates the time to complete a lesson, in minutes.
 fn minutes(id: &str, program: &Program) -> usize {
-    let beats = program.beats.len() * if id.starts_with("core-") { CORE_BEAT_S } else { BEAT_S };
-    let seconds = BASE_S + beats + program.asks.len() * ASK_S + program.goals.len() * GOAL_S;
+    let steps = program.steps.len() * if id.starts_with("core-") { CORE_STEP_S } else { STEP_S };
+    let seconds = BASE_S + steps + program.asks.len() * ASK_S + program.goals.len() * GOAL_S;
     (seconds + 30) / 60
 }
 
@@ -31,12 +31,12 @@ fn minutes(id: &str, program: &Program) -> usize {
 fn entry(id: &str, program: &Program) -> String {
     let both = |text: &Text| format!("({:?}, {:?})", text.get(Lang::En), text.get(Lang::Zh));
     format!(
-        "Lesson {{ id: {id:?}, title: {}, about: {}, question: {}, until_ms: {}, beats: {}, minutes: {} }}",
+        "Lesson {{ id: {id:?}, title: {}, about: {}, question: {}, until_ms: {}, steps: {}, minutes: {} }}",
         both(&program.title),
         both(&program.about),
         both(&program.framing.question),
         program.until_ms,
-        program.beats.len(),
+        program.steps.len(),
         minutes(id, program),
     )
 }

@@ -23,7 +23,7 @@ fn each(faults: impl Fn(&Program, &Presentation) -> Vec<String>) {
 
 /// Returns the line, time and text of each step and question.
 fn stops(program: &Program) -> impl Iterator<Item = (u32, Ms, &Text)> {
-    let steps = program.beats.iter().map(|beat| (beat.line, beat.at_ms, &beat.text));
+    let steps = program.steps.iter().map(|step| (step.line, step.at_ms, &step.text));
     steps.chain(program.asks.iter().map(|ask| (ask.line, ask.at_ms, &ask.question)))
 }
 
@@ -42,9 +42,9 @@ fn every_exercise_has_a_named_switch_and_a_caption_for_the_fixed_run() {
 #[test]
 fn at_least_half_of_the_steps_of_a_lesson_have_a_callout() {
     each(|program, presentation| {
-        let steps = program.beats.len();
+        let steps = program.steps.len();
         let marked =
-            program.beats.iter().filter_map(|beat| presentation.callout(beat.line)).count();
+            program.steps.iter().filter_map(|step| presentation.callout(step.line)).count();
         Vec::from_iter((2 * marked < steps).then(|| format!("{marked} of {steps} steps")))
     });
 }

@@ -56,8 +56,8 @@ fn texts_are_complete_in_both_languages() {
             .iter()
             .map(|p| format!("{name}:{}: {p}", p.span.line))
             .collect();
-        for (beat, lang) in program.beats.iter().flat_map(|b| [(b, Lang::En), (b, Lang::Zh)]) {
-            let long = beat.too_long(lang).map(|_| beat.heading(lang));
+        for (step, lang) in program.steps.iter().flat_map(|b| [(b, Lang::En), (b, Lang::Zh)]) {
+            let long = step.too_long(lang).map(|_| step.heading(lang));
             faults.extend(long.map(|h| format!("{name}: long heading: {h}")));
         }
         faults
@@ -77,23 +77,23 @@ fn lessons_have_all_required_parts() {
         let whole = !is_repaired(name);
         // The focus view, for which the core course is written, has no tip and no what-if.
         let is_library = whole && !is_core(name);
-        let last_beat = program.beats.last().map_or(0, |beat| beat.at_ms);
+        let last_step = program.steps.last().map_or(0, |step| step.at_ms);
         let addresses = framing.sources.iter().all(|source| source.starts_with("https://"));
         let links_out = framing.see.iter().any(|see| see.contains("https://"));
         let wrong = [
             ("no title", program.title.en.is_empty()),
             ("no about", program.about.en.is_empty()),
             ("no expect", program.expectations.is_empty()),
-            ("no beat", program.beats.is_empty()),
-            ("more than eight beats", program.beats.len() > 8),
+            ("no beat", program.steps.is_empty()),
+            ("more than eight beats", program.steps.len() > 8),
             ("no see", framing.see.is_empty()),
-            ("one beat only", whole && program.beats.len() < 2),
+            ("one beat only", whole && program.steps.len() < 2),
             ("no question", whole && framing.question.en.is_empty()),
             ("no source or see link", whole && framing.sources.is_empty() && !links_out),
             ("a source that is no address", !addresses),
             ("no watch", is_library && framing.watch.en.is_empty()),
             ("no ask", whole && program.asks.is_empty()),
-            ("an ask that nothing answers", program.asks.iter().any(|a| a.at_ms >= last_beat)),
+            ("an ask that nothing answers", program.asks.iter().any(|a| a.at_ms >= last_step)),
             ("no goal", whole && program.goals.is_empty()),
             ("a goal without three hints", program.goals.iter().any(|g| g.hints.len() != 3)),
             ("no twist", is_library && framing.twists.is_empty()),
@@ -214,9 +214,9 @@ fn lessons_meet_their_expectations() {
 fn lesson_has_nothing_after_its_end() {
     each(|name, text| {
         let program = program(name, text);
-        let beats = program.beats.iter().map(|b| (b.line, b.at_ms));
+        let steps = program.steps.iter().map(|b| (b.line, b.at_ms));
         let asks = program.asks.iter().map(|a| (a.line, a.at_ms));
-        let late = beats.chain(asks).filter(|(_, at_ms)| *at_ms > program.until_ms);
+        let late = steps.chain(asks).filter(|(_, at_ms)| *at_ms > program.until_ms);
         late.map(|(line, _)| format!("{name}:{line}: after the end of the run")).collect()
     });
 }
@@ -259,7 +259,7 @@ fn every_step_that_the_readme_links_exists() {
         let file = format!("{id}.scn");
         let lesson = lessons.iter().find(|(name, _)| *name == file);
         let (name, text) = lesson.unwrap_or_else(|| panic!("no lesson {id}"));
-        let steps = 1..=program(name, text).beats.len();
+        let steps = 1..=program(name, text).steps.len();
         assert!(steps.contains(&step.parse().unwrap()), "{id} has no step {step}");
     }
 }

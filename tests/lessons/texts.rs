@@ -93,8 +93,8 @@ const SIGNS_MAX: usize = 120;
 /// The texts shown while a lesson plays.
 fn read(program: &Program) -> impl Iterator<Item = &Text> {
     let framing = &program.framing;
-    let beats = program.beats.iter().map(|beat| &beat.text);
-    beats.chain([&program.about, &framing.question, &framing.watch])
+    let steps = program.steps.iter().map(|step| &step.text);
+    steps.chain([&program.about, &framing.question, &framing.watch])
 }
 
 #[test]

@@ -7,7 +7,7 @@ use crate::syntax::span::{Name, Spanned};
 /// The subject of a lesson step or question, and the view that it opens.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
-    /// Line of the `beat` or `ask`, as in [`Beat::line`](crate::Beat::line).
+    /// Line of the `beat` or `ask`, as in [`LessonStep::line`](crate::LessonStep::line).
     pub step_line: u32,
     /// Consumer group.
     pub group: Option<Name>,

@@ -46,7 +46,9 @@ pub use presentation::{
 pub use print::{
     print_command, print_commands, print_rolling_restart, say_behind, CommandStatement,
 };
-pub use program::{Ask, Beat, Choice, Expectation, Framing, Goal, Lang, Planned, Program, Text};
+pub use program::{
+    Ask, Choice, Expectation, Framing, Goal, Lang, LessonStep, Planned, Program, Text,
+};
 pub use syntax::action::{
     Action, ConsumerKind, ConsumerOptions, MessageOptions, OwnKey, ProducerOptions, QueueCounts,
     Reads, ReceiveOptions, RequestPart, ResetScope, Restart, SendOptions, Setting,

@@ -62,7 +62,7 @@ pub struct Planned {
 
 /// A lesson step, shown at a given simulation time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Beat {
+pub struct LessonStep {
     /// Line, from 1.
     pub line: u32,
     /// Simulation time, in ms.
@@ -73,7 +73,7 @@ pub struct Beat {
     pub notes: Vec<Text>,
 }
 
-impl Beat {
+impl LessonStep {
     /// Maximum heading length in characters, so that it fits on one line of the step list.
     pub const HEADING_MAX: usize = 60;
 
@@ -200,7 +200,7 @@ pub struct Program {
     /// Lesson metadata.
     pub framing: Framing,
     /// Lesson steps, sorted by time.
-    pub beats: Vec<Beat>,
+    pub steps: Vec<LessonStep>,
     /// Quiz questions, sorted by time.
     pub asks: Vec<Ask>,
     /// Goals.

@@ -150,13 +150,13 @@ mod tests {
             let program = lockstep_scenario::load(&text).unwrap();
             let mut session = session(&text, 0);
             let known = States::of_run(&session, program.until_ms);
-            for beat in &program.beats {
-                session.seek_time(beat.at_ms);
+            for step in &program.steps {
+                session.seek_time(step.at_ms);
                 let groups = 0..session.world().shared.names.groups.len();
                 let shown = groups.map(|group| States::of_diagram(&diagram(&session, group)));
                 let shown = shown.fold(States::NONE, States::with);
                 if !known.contains(shown) {
-                    missing.push((path.clone(), beat.at_ms, shown.0 & !known.0));
+                    missing.push((path.clone(), step.at_ms, shown.0 & !known.0));
                 }
             }
         }

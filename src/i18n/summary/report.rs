@@ -178,7 +178,7 @@ impl<'a> Reporter<'a> {
         let size = text.scope(&number(i64::from(summary.sent)), &self.locale.span(self.until_ms));
         let language = self.locale.pick(Lang::En, Lang::Zh);
         // A lesson's description is the answer to its questions.
-        let about = self.program.beats.is_empty().then(|| self.program.about.get(language));
+        let about = self.program.steps.is_empty().then(|| self.program.about.get(language));
         RunReport {
             about: about.unwrap_or_default().to_owned(),
             title: match self.program.title.get(language) {

@@ -286,7 +286,7 @@ impl Root {
     /// Handles a public message, and animates it if it is a step. Returns whether to render.
     fn handle_public(&mut self, msg: Msg) -> bool {
         let is_animated = matches!(msg.inner(), Msg::StepForward(_) | Msg::NextDue | Msg::Do(_))
-            || matches!(msg, Msg::SeekBeat(beat) if self.play.is_next_beat(beat));
+            || matches!(msg, Msg::SeekStep(step) if self.play.is_next_step(step));
         self.follow_message(&msg);
         self.leave_results_for(&msg);
         self.plan_seek_to_divergence(&msg);
@@ -323,9 +323,9 @@ impl Root {
         let stops = playing != self.play.is_playing();
         let started = self.advance_startup();
         let is_reported = self.update_playground();
-        let beat = self.play.scenario().beat_at(self.play.caption_ms());
-        let is_new_beat = advances && self.frame.beat != beat || changes.has_new_scene;
-        let turn = if stops || sliced || started || is_reported || is_new_beat {
+        let step = self.play.scenario().step_at(self.play.caption_ms());
+        let is_new_step = advances && self.frame.step != step || changes.has_new_scene;
+        let turn = if stops || sliced || started || is_reported || is_new_step {
             RenderScope::All
         } else if changes.has_new_picture {
             RenderScope::Diagram
@@ -378,7 +378,7 @@ impl Root {
         if !self.play.is_seeking() && !self.play.is_playground() {
             self.follow_lesson();
         }
-        let last_beat = self.frame.beat;
+        let last_step = self.frame.step;
         let (revision, comparison) = (self.frame.revision + 1, self.comparison.as_mut());
         self.frame = frame(&self.play, &self.state, self.settings, revision, comparison);
         self.play.note_caption();
@@ -387,20 +387,20 @@ impl Root {
         if !self.course.is_open && !self.play.is_playground() {
             self.record_progress();
         }
-        let has_changed = self.update_focus_view(self.frame.beat != last_beat);
+        let has_changed = self.update_focus_view(self.frame.step != last_step);
         self.record_position();
         has_changed
     }
 
-    /// Switches to the consumer group that the lesson discusses when the beat or question changes.
+    /// Switches to the consumer group that the lesson discusses when the step or question changes.
     pub(super) fn follow_lesson(&mut self) {
         if let Some(Stop::Step(step)) = self.destination() {
             return self.follow_destination(step);
         }
 
         let (play, shown) = (&self.play, self.state.group);
-        let place = (play.run_number(), play.beat(), play.asked());
-        // Like a group, a topic that the user chose stays until the next beat.
+        let place = (play.run_number(), play.step(), play.asked());
+        // Like a group, a topic that the user chose stays until the next step.
         let moves = self.follower.moves(place);
         self.state.topic = self.state.topic.filter(|_| !moves);
         let core = play.data();

@@ -138,11 +138,11 @@ impl Root {
         else {
             return;
         };
-        let step = self.frame.beat.map_or(0, |index| index + 1);
+        let step = self.frame.step.map_or(0, |index| index + 1);
         let (stop, step) = match self.focus.shared.stop {
             Stop::Outcome => (ResumePoint::stop_of_step(step), step),
             stop @ Stop::Step(index) => (stop, index + 1),
-            stop if stop.is_closing() => (stop, place.lesson.beats),
+            stop if stop.is_closing() => (stop, place.lesson.steps),
             stop => (stop, step),
         };
         let (is_solved, answers) = (self.runs_solution(), Answers::clone(self.play.answers()));

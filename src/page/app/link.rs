@@ -1,7 +1,7 @@
 //! Shareable links: a scenario and a time encoded in the URL fragment.
 //!
 //! - `#s=05-1-poison-message&t=11900` names a lesson; `#x=…&t=11900` contains a whole scenario.
-//! - `&b=3` instead of a time names the third beat.
+//! - `&b=3` instead of a time names the third step.
 //! - `&c=05-5-neighbour-pays-repaired` compares with a lesson, `&c=concurrent` with a variant, and
 //!   `&y=…` with another scenario source.
 //! - `#n=412&x=…` gives the total size of `x` and `y`, decoded, in bytes. It comes first, so that a
@@ -191,9 +191,13 @@ impl Link {
                     );
                 }
                 Some(("t", ms)) => at = ms.parse().ok().map(Start::Instant),
-                // Beat numbers in links are 1-based, as in the UI.
-                Some(("b", beat)) => {
-                    at = beat.parse().ok().and_then(|n: usize| n.checked_sub(1)).map(Start::Beat);
+                // Step numbers in links are 1-based, as in the UI.
+                Some(("b", step)) => {
+                    at = step
+                        .parse()
+                        .ok()
+                        .and_then(|n: usize| n.checked_sub(1))
+                        .map(Start::LessonStep);
                 }
                 Some(("n", bytes)) => size = Some(bytes.parse().ok()),
                 _ => {}
@@ -288,7 +292,7 @@ impl Link {
         };
         let at = match self.at {
             Some(Start::Instant(at_ms) | Start::Stood(at_ms)) => format!("&t={at_ms}"),
-            Some(Start::Beat(beat)) => format!("&b={}", beat + 1),
+            Some(Start::LessonStep(step)) => format!("&b={}", step + 1),
             None => String::new(),
         };
         let with = match &self.with {

@@ -32,7 +32,7 @@ impl Root {
             Msg::OpenTab(tab) => *tab == Tab::Scenario,
             Msg::Play
             | Msg::Toggle
-            | Msg::SeekBeat(_)
+            | Msg::SeekStep(_)
             | Msg::Tell(_)
             | Msg::SeeWhy(_)
             | Msg::Hands(Some(_))

@@ -83,7 +83,7 @@ impl Root {
             inner => {
                 let is_jump = matches!(
                     inner,
-                    Msg::SeekBeat(_) | Msg::AskAgain(_) | Msg::SeeWhy(_) | Msg::Tell(_)
+                    Msg::SeekStep(_) | Msg::AskAgain(_) | Msg::SeeWhy(_) | Msg::Tell(_)
                 );
                 if is_jump || inner.walks() {
                     self.slices.waiting.clear();

@@ -78,10 +78,10 @@ impl Root {
     }
 
     fn open_step_view(&mut self) {
-        let beat = self.play.beat().and_then(|beat| self.play.scenario().program.beats.get(beat));
+        let step = self.play.step().and_then(|step| self.play.scenario().program.steps.get(step));
         // A seek to some time after the step does not visit it.
         let is_visited =
-            self.play.is_playing() || beat.is_some_and(|beat| beat.at_ms == self.play.now());
+            self.play.is_playing() || step.is_some_and(|step| step.at_ms == self.play.now());
         let view = self.declared_view().filter(|_| is_visited && self.state.tab != Tab::Scenario);
         let Some(tab) = view else { return };
         self.step_views.tab = Some(tab);
@@ -101,11 +101,11 @@ impl Root {
         if is_changed || !has_panel || play.asked().is_some() {
             return None;
         }
-        let declared = play.scenario().focus(play.beat(), None)?;
+        let declared = play.scenario().focus(play.step(), None)?;
         Some(focus::tab(&declared.view.as_ref()?.value))
     }
 
     fn lesson_place(&self) -> Place {
-        (self.play.run_number(), self.play.beat(), self.play.asked())
+        (self.play.run_number(), self.play.step(), self.play.asked())
     }
 }

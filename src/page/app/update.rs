@@ -132,7 +132,7 @@ impl Root {
             Msg::NextDue => play.skip_idle_time(),
             Msg::SeekTime(at_ms) => play.seek_time(at_ms),
             Msg::SeekEvent(event) => play.seek_event(Side::First, event),
-            Msg::SeekBeat(beat) => play.walk_to_beat(beat),
+            Msg::SeekStep(step) => play.walk_to_step(step),
             Msg::Bookmark => play.toggle_bookmark(),
             Msg::SeekBookmark(next) => play.seek_bookmark(next),
             Msg::MoreHints(goal) => play.answers_mut().open_hint(goal),
@@ -340,10 +340,10 @@ impl Root {
                 self.play.seek_time(at_ms);
                 self.adopt_step_view();
             }
-            Some(Start::Beat(beat)) => {
+            Some(Start::LessonStep(step)) => {
                 // A link to a step that does not exist opens the introduction.
                 self.play.seek_time(0);
-                self.play.seek_beat(beat);
+                self.play.seek_step(step);
             }
             None => self.play.set_playing(!self.state.shows_results),
         }

@@ -18,13 +18,13 @@ impl Player {
             self.show_passage() | self.complete_passage()
         };
         if changed && !self.clock.playing() {
-            self.timing.read_beat = self.beat();
+            self.timing.read_step = self.step();
         }
 
         let pace = self.trail_pace();
         // A lesson animates only the decisions that its steps are about.
         let shows_decisions =
-            self.has_controls() || self.second.is_some() || self.scenario.program.beats.is_empty();
+            self.has_controls() || self.second.is_some() || self.scenario.program.steps.is_empty();
         for run in self.owners() {
             let mut run = run.write();
             changed |= run.advance_trail(passed_ms) | pace.is_some_and(|pace| run.follow(pace));

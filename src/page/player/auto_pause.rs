@@ -25,18 +25,18 @@ impl Player {
         self.stop = stop;
     }
 
-    /// Enters reading mode: no fast-forward, with a pause at each beat unless the user chose
+    /// Enters reading mode: no fast-forward, with a pause at each step unless the user chose
     /// another auto-pause condition.
     pub(crate) fn read_along(&mut self) {
         self.clock.set_speed(1.0);
         if self.stop == StopAt::default() {
-            self.stop = StopAt::Beat;
+            self.stop = StopAt::LessonStep;
         }
     }
 
-    /// Stops pausing at beats, which is not useful in edited runs and comparisons.
+    /// Stops pausing at steps, which is not useful in edited runs and comparisons.
     pub(super) fn leave_reading_mode(&mut self) {
-        if self.stop == StopAt::Beat {
+        if self.stop == StopAt::LessonStep {
             self.stop = StopAt::default();
         }
     }
@@ -49,7 +49,7 @@ impl Player {
         }
 
         let is_step = self.passage.as_ref().is_some_and(|playing| playing.end == End::Destination);
-        if !self.screen.is_workbench || is_step || self.stop == StopAt::Beat {
+        if !self.screen.is_workbench || is_step || self.stop == StopAt::LessonStep {
             return StopAt::Never;
         }
         self.stop
@@ -99,7 +99,9 @@ pub(super) fn stops(
     selection: Option<Subject>,
 ) -> bool {
     match stop {
-        StopAt::FirstViolation | StopAt::Beat => past.1 == 0 && !session.violations().is_empty(),
+        StopAt::FirstViolation | StopAt::LessonStep => {
+            past.1 == 0 && !session.violations().is_empty()
+        }
         StopAt::Selected => selection.is_some_and(|subject| {
             let new = session.facts().get(past.0..).unwrap_or_default();
             new.iter()

@@ -66,7 +66,7 @@ impl Player {
         selection: [Option<Subject>; 2],
         asks: impl Fn() -> bool,
     ) -> bool {
-        let next_beat = self.beat().map_or(0, |beat| beat + 1);
+        let next_step = self.step().map_or(0, |step| step + 1);
         let question_ms = self.next_question().filter(|_| asks());
         let answer_ms = self.answer_ms();
         let before_ms = self.now();
@@ -79,7 +79,7 @@ impl Player {
 
         let stop = self.auto_pause();
         let stop_ms = match stop {
-            StopAt::Beat => self.beats().nth(next_beat),
+            StopAt::LessonStep => self.steps().nth(next_step),
             StopAt::Bookmark => self.bookmarks.after(before_ms),
             StopAt::FirstViolation | StopAt::Selected | StopAt::Never => None,
         };

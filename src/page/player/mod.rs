@@ -233,13 +233,13 @@ impl Player {
         first_ms.max(self.second.as_ref().map_or(0, SecondRun::until_ms))
     }
 
-    /// Returns the index of the current beat.
-    pub(crate) fn beat(&self) -> Option<usize> {
-        self.scenario.beat_at(self.now())
+    /// Returns the index of the current step.
+    pub(crate) fn step(&self) -> Option<usize> {
+        self.scenario.step_at(self.now())
     }
 
-    fn beats(&self) -> impl Iterator<Item = Ms> + '_ {
-        self.scenario.program.beats.iter().map(|beat| beat.at_ms)
+    fn steps(&self) -> impl Iterator<Item = Ms> + '_ {
+        self.scenario.program.steps.iter().map(|step| step.at_ms)
     }
 
     fn owner(&self, side: Side) -> &RunOwner {

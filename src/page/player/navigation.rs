@@ -1,4 +1,4 @@
-//! Playing, pausing, and stepping and seeking by event, decision, beat, bookmark or time.
+//! Playing, pausing, and stepping and seeking by event, decision, step, bookmark or time.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
@@ -66,8 +66,8 @@ impl Player {
     }
 
     /// Whether `beat` follows the current one, so that going there is a step and not a seek.
-    pub(crate) fn is_next_beat(&self, beat: usize) -> bool {
-        beat == self.beat().map_or(0, |current| current + 1)
+    pub(crate) fn is_next_step(&self, step: usize) -> bool {
+        step == self.step().map_or(0, |current| current + 1)
     }
 
     /// Pauses and steps forward.
@@ -80,9 +80,9 @@ impl Player {
                 self.start_seek(Seek::default(), SeekKind::Step);
             }
             StepSize::Decision => self.until(is_decision),
-            StepSize::Beat => {
+            StepSize::LessonStep => {
                 let now = self.now();
-                let next = self.beats().find(|&at| at > now).unwrap_or(self.until_ms());
+                let next = self.steps().find(|&at| at > now).unwrap_or(self.until_ms());
                 self.seek_time(self.limit_to_next_question(next));
             }
         }
@@ -103,10 +103,10 @@ impl Player {
                 let (side, event) = self.runs(|runs| decision_before(runs)).unwrap_or_default();
                 self.start_seek(Seek::to_event(side, event), SeekKind::Step);
             }
-            StepSize::Beat => {
+            StepSize::LessonStep => {
                 let now = self.now();
-                let earlier = self.beats().take_while(|&at| at < now).last();
-                // Before the first beat, go to event 0 rather than to the last event at time 0.
+                let earlier = self.steps().take_while(|&at| at < now).last();
+                // Before the first step, go to event 0 rather than to the last event at time 0.
                 match earlier {
                     Some(at) => self.seek_time(at),
                     None => self.seek_event(Side::First, 0),
@@ -147,18 +147,18 @@ impl Player {
         self.start_seek(Seek::to_time(at_ms), SeekKind::Time);
     }
 
-    /// Seeks to a beat (0-based). Does nothing if there is no such beat.
-    pub(crate) fn seek_beat(&mut self, beat: usize) {
-        let at_ms = self.beats().nth(beat);
+    /// Seeks to a step (0-based). Does nothing if there is no such step.
+    pub(crate) fn seek_step(&mut self, step: usize) {
+        let at_ms = self.steps().nth(step);
         if let Some(at_ms) = at_ms {
             self.seek_time(at_ms);
         }
     }
 
-    /// Like [`Self::seek_beat`], but stops at the first unanswered question on the way, so that the
+    /// Like [`Self::seek_step`], but stops at the first unanswered question on the way, so that the
     /// answer is not revealed.
-    pub(crate) fn walk_to_beat(&mut self, beat: usize) {
-        let at_ms = self.beats().nth(beat);
+    pub(crate) fn walk_to_step(&mut self, step: usize) {
+        let at_ms = self.steps().nth(step);
         if let Some(at_ms) = at_ms {
             self.seek_time(self.limit_to_next_question(at_ms));
         }

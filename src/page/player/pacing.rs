@@ -25,8 +25,8 @@ pub(super) enum Pacing {
 pub(super) struct Timing {
     /// Real time left for reading the caption.
     reading_ms: f64,
-    /// The beat whose caption has had its reading time.
-    pub read_beat: Option<usize>,
+    /// The step whose caption has had its reading time.
+    pub read_step: Option<usize>,
     /// Real time of the last animation frame.
     pub last_real_ms: f64,
     /// The time of the last rendered caption.
@@ -57,7 +57,7 @@ impl Player {
         let is_guided = match storage::read(Area::Tab, PACING_KEY) {
             _ if self.is_playground() || self.has_controls() => false,
             Some(choice) => choice == "guided",
-            None => !self.scenario.program.beats.is_empty(),
+            None => !self.scenario.program.steps.is_empty(),
         };
         if is_guided {
             self.chosen_pacing = Pacing::Guided;
@@ -120,13 +120,13 @@ impl Player {
 
     /// Counts down the reading time of the current step.
     fn has_read_caption(&mut self, passed_ms: f64, lang: Lang) -> bool {
-        let beat = self.beat();
-        let is_new = std::mem::replace(&mut self.timing.read_beat, beat) != beat;
+        let step = self.step();
+        let is_new = std::mem::replace(&mut self.timing.read_step, step) != step;
 
-        self.timing.reading_ms = match beat {
+        self.timing.reading_ms = match step {
             // Whoever resumes has read the caption.
             _ if !self.clock.playing() => 0.0,
-            Some(beat) if is_new => reading_ms(self.scenario.program.beats[beat].text.get(lang)),
+            Some(step) if is_new => reading_ms(self.scenario.program.steps[step].text.get(lang)),
             _ => self.timing.reading_ms - passed_ms,
         };
         self.timing.reading_ms <= 0.0

@@ -81,7 +81,7 @@ impl Player {
             (from, to, end_ms) = (Stop::Exercise, Stop::Exercise, self.until_ms());
         }
 
-        let pauses = self.stop == StopAt::Beat
+        let pauses = self.stop == StopAt::LessonStep
             || matches!(to, Stop::Question(_))
             || end_ms >= self.until_ms();
         self.play_to(from, (to, end_ms));
@@ -90,9 +90,9 @@ impl Player {
         }
     }
 
-    /// Returns the time of the next beat or open question, or the end of the run.
+    /// Returns the time of the next step or open question, or the end of the run.
     fn stretch_end_ms(&self) -> Ms {
-        let next = self.beats().find(|at_ms| *at_ms > self.now());
+        let next = self.steps().find(|at_ms| *at_ms > self.now());
         self.limit_to_next_question(next.unwrap_or(Ms::MAX).min(self.until_ms()))
     }
 

@@ -127,7 +127,7 @@ impl Player {
     }
 
     fn step_ms(&self, index: usize) -> Ms {
-        self.beats().nth(index).unwrap_or_default()
+        self.steps().nth(index).unwrap_or_default()
     }
 
     /// A switched scene has no step of its own, and ends with its last message.

@@ -26,7 +26,7 @@ impl Player {
     pub(crate) fn is_interactive(&self) -> bool {
         let program = &self.scenario.program;
         let is_plain =
-            program.beats.is_empty() && program.asks.is_empty() && program.goals.is_empty();
+            program.steps.is_empty() && program.asks.is_empty() && program.goals.is_empty();
         self.screen.is_playground || is_plain && !self.screen.is_presented
     }
 
@@ -48,7 +48,7 @@ impl Player {
 
     pub(crate) fn set_presented(&mut self, is_presented: bool) {
         // A scenario without steps gains or loses its controls.
-        if self.scenario.program.beats.is_empty() {
+        if self.scenario.program.steps.is_empty() {
             self.leave_passage();
         }
         self.screen.is_presented = is_presented;

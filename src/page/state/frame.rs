@@ -34,7 +34,7 @@ pub(crate) struct Frame {
     /// Playback speed, in virtual ms per real ms.
     pub speed: f64,
     /// Granularity of the step buttons.
-    pub step: StepSize,
+    pub step_size: StepSize,
     /// The auto-pause condition.
     pub stop: StopAt,
     /// The open tab of the panel.
@@ -63,8 +63,8 @@ pub(crate) struct Frame {
     pub parting: Rc<BTreeSet<MessageQueue>>,
     /// The comparison; set only in the first run's frame.
     pub pair: Option<Rc<ComparisonFrame>>,
-    /// Index of the current beat (lesson step); `None` before the first.
-    pub beat: Option<usize>,
+    /// Index of the current lesson step; `None` before the first.
+    pub step: Option<usize>,
     /// The user's answers and revealed hints.
     pub given: Rc<Answers>,
     /// Index of the unanswered question at which playback is paused.

@@ -33,8 +33,8 @@ pub(crate) enum Msg {
     Scrub(Ms),
     /// Pauses and seeks to an event.
     SeekEvent(u32),
-    /// Seeks to a beat (lesson step), by 0-based index.
-    SeekBeat(usize),
+    /// Seeks to a lesson step, by 0-based index.
+    SeekStep(usize),
     /// Toggles a bookmark at the current time.
     Bookmark,
     /// Pauses and seeks to the next (`true`) or previous bookmark.
@@ -208,8 +208,8 @@ pub(crate) enum Start {
     Instant(Ms),
     /// The time of an earlier visit, whose answers and selection are restored too.
     Stood(Ms),
-    /// A beat, by 0-based index.
-    Beat(usize),
+    /// A step, by 0-based index.
+    LessonStep(usize),
 }
 
 /// An error shown to the user.
@@ -243,8 +243,8 @@ pub(crate) enum StepSize {
     Event,
     /// One decision, such as a delivery, lock, retry, skip or requeue.
     Decision,
-    /// One beat (lesson step).
-    Beat,
+    /// One lesson step.
+    LessonStep,
 }
 
 /// The condition that pauses playback automatically.
@@ -255,8 +255,8 @@ pub(crate) enum StopAt {
     FirstViolation,
     /// No automatic pause.
     Never,
-    /// The next beat, and also the first guarantee violation.
-    Beat,
+    /// The next step, and also the first guarantee violation.
+    LessonStep,
     /// The next event that involves the selected entity.
     Selected,
     /// The next bookmark.

@@ -190,7 +190,7 @@ pub(crate) fn is_popover_open() -> bool {
 }
 
 fn has_steps(frame: &Frame) -> bool {
-    !frame.scenario.program.beats.is_empty()
+    !frame.scenario.program.steps.is_empty()
 }
 
 /// Maps a key press to the scene before or after the open one.
@@ -266,8 +266,8 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>, is_focus_view: bool) -> Opt
     }
     let size = match (event.shift_key(), event.alt_key()) {
         (true, _) => StepSize::Decision,
-        (_, true) => StepSize::Beat,
-        _ => frame.step,
+        (_, true) => StepSize::LessonStep,
+        _ => frame.step_size,
     };
     let key = event.key();
     match key.as_str() {
@@ -281,8 +281,8 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>, is_focus_view: bool) -> Opt
         "Home" => Msg::SeekEvent(0),
         "End" => Msg::SeekTime(frame.until_ms),
         "n" | "N" => Msg::NextDue,
-        "[" => Msg::StepBack(StepSize::Beat),
-        "]" => Msg::StepForward(StepSize::Beat),
+        "[" => Msg::StepBack(StepSize::LessonStep),
+        "]" => Msg::StepForward(StepSize::LessonStep),
         "m" | "M" => Msg::Bookmark,
         "," | "<" => Msg::SeekBookmark(false),
         "." | ">" => Msg::SeekBookmark(true),
@@ -353,12 +353,15 @@ pub(crate) fn Legend(props: &Props) -> Html {
     };
     let rows: [(&[&str], &'static str); 30] = [
         (&["Space"], texts.play()),
-        (&["←", "→"], if is_focus_view && has_steps(frame) { texts.beat() } else { texts.step() }),
+        (
+            &["←", "→"],
+            if is_focus_view && has_steps(frame) { texts.lesson_step() } else { texts.step() },
+        ),
         (&["Shift ←", "Shift →"], texts.decision()),
-        (&["Alt ←", "Alt →"], texts.beat()),
+        (&["Alt ←", "Alt →"], texts.lesson_step()),
         (&["Home", "End"], texts.ends()),
         (&["N"], texts.next_due()),
-        (&["[", "]"], texts.beats()),
+        (&["[", "]"], texts.steps()),
         (&["M"], texts.bookmark()),
         (&[",", "."], texts.bookmarks()),
         (&["+", "−"], texts.zoom()),

@@ -10,10 +10,10 @@ crate::i18n::catalogue! {
         play = "Play or pause", "播放或暂停";
         step = "Previous / next event", "上一个 / 下一个事件";
         decision = "Previous / next decision (an event that affects ordering or queue ownership, such as a delivery, lock change or retry)", "上一个 / 下一个决策点（影响顺序或队列归属的事件，如投递、锁变更、重试）";
-        beat = "Previous / next lesson step", "上一个 / 下一个讲解步骤";
+        lesson_step = "Previous / next lesson step", "上一个 / 下一个讲解步骤";
         ends = "Jump to the start / end", "跳转到开头 / 结尾";
         next_due = "Skip to the next timer", "跳转到下一个定时事件";
-        beats = "Go to the previous / next lesson step", "跳转到上一个 / 下一个讲解步骤";
+        steps = "Go to the previous / next lesson step", "跳转到上一个 / 下一个讲解步骤";
         bookmark = "Add or remove a bookmark at the current time", "在当前时刻添加或删除书签";
         bookmarks = "Previous / next bookmark", "上一个 / 下一个书签";
         zoom = "Timeline: zoom in / out", "时间线：放大 / 缩小";

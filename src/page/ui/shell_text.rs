@@ -23,11 +23,11 @@ crate::i18n::catalogue! {
         panel = "Panel", "面板";
         open_panel = "Open the panel", "打开面板";
         close_panel = "Close the panel", "关闭面板";
-        beats = "Lesson steps", "讲解步骤";
+        steps = "Lesson steps", "讲解步骤";
         timeline = "Timeline", "时间线";
         skip = "Skip to the diagram", "跳转到拓扑图";
-        previous_beat = "Previous step", "上一步";
-        next_beat = "Next", "下一步";
+        previous_step = "Previous step", "上一步";
+        next_step = "Next", "下一步";
         link_copied = "Link copied", "链接已复制";
         drag_panel = "Resize the panel: drag or use the arrow keys; double-click or press Home to reset", "调整面板宽度：拖动或使用方向键，双击或按 Home 重置";
         drag_timeline = "Resize the timeline: drag or use the arrow keys; double-click or press Home to reset", "调整时间线高度：拖动或使用方向键，双击或按 Home 重置";
@@ -51,6 +51,6 @@ crate::i18n::catalogue! {
         stand_still(count: usize) = "{count} ‹queue|queues› stalled", "{count} 个队列停滞";
         handled_before(later: &str, earlier: &str) = "Processing of {later} started before {earlier} finished.", "{earlier} 尚未处理完成，{later} 就已开始处理。";
         two_at_once(first: &str, second: &str, queue: &str) = "{first} and {second} are processing messages from {queue} at the same time.", "{first} 与 {second} 同时处理 {queue} 的消息。";
-        beat_of(beat: usize, beats: usize) = "step {beat} of {beats}", "第 {beat}/{beats} 步";
+        step_of(step: usize, steps: usize) = "step {step} of {steps}", "第 {step}/{steps} 步";
     }
 }

@@ -79,7 +79,7 @@ pub(super) fn shows(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<
         let misplaced = |kind| Diagnostic::new(head_span(scenario, line.number, SHOW), kind);
         match &line.kind {
             LineKind::Statement(statement) => match **statement {
-                Statement::Beat(..) => {
+                Statement::LessonStep(..) => {
                     above = Above::Step { line: line.number, is_question: false }
                 }
                 Statement::Ask(..) => above = Above::Step { line: line.number, is_question: true },

@@ -7,7 +7,7 @@ use super::conditions::Resolver;
 use super::head_span;
 use super::scope::Scope;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
-use crate::program::{Ask, Beat, Choice, Expectation, Framing, Goal, Text};
+use crate::program::{Ask, Choice, Expectation, Framing, Goal, LessonStep, Text};
 use crate::syntax::ast::{Scenario, Statement};
 use crate::syntax::prose::question;
 
@@ -17,7 +17,7 @@ pub(super) struct Lesson {
     pub title: Text,
     pub about: Text,
     pub framing: Framing,
-    pub beats: Vec<Beat>,
+    pub steps: Vec<LessonStep>,
     pub asks: Vec<Ask>,
     pub goals: Vec<Goal>,
     pub expectations: Vec<Expectation>,
@@ -33,7 +33,7 @@ enum Above {
     About,
     Question,
     Watch,
-    Beat,
+    LessonStep,
     Ask,
     Goal,
     Twist,
@@ -58,7 +58,7 @@ impl Lesson {
             Above::Question => Some(&mut self.framing.question),
             Above::Watch => Some(&mut self.framing.watch),
             Above::Twist => self.framing.twists.last_mut(),
-            Above::Beat => self.beats.last_mut().map(|beat| &mut beat.text),
+            Above::LessonStep => self.steps.last_mut().map(|step| &mut step.text),
             Above::Goal => self.goals.last_mut().map(|goal| &mut goal.text),
             Above::Nothing | Above::Ask => None,
         }
@@ -66,7 +66,7 @@ impl Lesson {
 
     fn notes(&mut self, above: Above) -> Option<&mut Vec<Text>> {
         match above {
-            Above::Beat => self.beats.last_mut().map(|beat| &mut beat.notes),
+            Above::LessonStep => self.steps.last_mut().map(|step| &mut step.notes),
             Above::Ask => self.asks.last_mut().map(|ask| &mut ask.notes),
             Above::Goal => self.goals.last_mut().map(|goal| &mut goal.notes),
             _ => None,
@@ -148,15 +148,15 @@ pub(super) fn collect(
         match statement {
             Statement::Title(text) => (lesson.title, above) = (plain(text), Above::Title),
             Statement::About(text) => (lesson.about, above) = (plain(text), Above::About),
-            Statement::Beat(at_ms, text) => {
+            Statement::LessonStep(at_ms, text) => {
                 resolver.last_ms = *at_ms;
-                lesson.beats.push(Beat {
+                lesson.steps.push(LessonStep {
                     line: number,
                     at_ms: *at_ms,
                     text: plain(text),
                     notes: Vec::new(),
                 });
-                above = Above::Beat;
+                above = Above::LessonStep;
             }
             Statement::Ask(at_ms, asked) => {
                 resolver.last_ms = *at_ms;
@@ -232,7 +232,7 @@ pub fn missing_translations(scenario: &Scenario) -> Vec<Diagnostic> {
         let word = match statement {
             Statement::Title(_) => "title",
             Statement::About(_) => "about",
-            Statement::Beat(..) => "beat",
+            Statement::LessonStep(..) => "beat",
             Statement::Ask(..) => "ask",
             Statement::Goal(..) => "goal",
             Statement::Note(_) => "note",

@@ -144,7 +144,7 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
     let shows = focus::shows(scenario, &mut problems);
     focus::validate(&shows, &scope, &mut problems);
     let presentation = presentation::compile(scenario, &shows, &scope, &mut problems);
-    lesson.beats.order_by_key(|beat| beat.at_ms);
+    lesson.steps.order_by_key(|step| step.at_ms);
     lesson.asks.order_by_key(|ask| ask.at_ms);
     let (commands, last_ms) = commands.finish(&mut problems);
     let until_ms = until.unwrap_or_else(|| {
@@ -163,7 +163,7 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
         title: lesson.title,
         about: lesson.about,
         framing: lesson.framing,
-        beats: lesson.beats,
+        steps: lesson.steps,
         asks: lesson.asks,
         goals: lesson.goals,
         expectations: lesson.expectations,

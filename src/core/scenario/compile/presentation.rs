@@ -98,7 +98,7 @@ fn declarations(scenario: &Scenario) -> Vec<Declaration> {
         match &line.kind {
             LineKind::Statement(statement) => {
                 above = match **statement {
-                    Statement::Beat(..) => Above::Step(line.number, 0),
+                    Statement::LessonStep(..) => Above::Step(line.number, 0),
                     Statement::Ask(_, ref asked) => Above::Step(line.number, asked.answers.len()),
                     Statement::Goal(..) => Above::Goal,
                     Statement::Chinese(_) | Statement::Note(_) | Statement::Hint(_) => above,

@@ -91,7 +91,7 @@ pub enum Statement {
     /// `expect`
     Expect(Spanned<Condition>),
     /// `beat`: a lesson step.
-    Beat(Ms, String),
+    LessonStep(Ms, String),
     /// `ask`: a quiz question.
     Ask(Ms, Question),
     /// `goal`

@@ -250,7 +250,7 @@ impl Reader {
                     | Statement::Note(_)
                     | Statement::Question(_)
                     | Statement::Watch(_)
-                    | Statement::Beat(..)
+                    | Statement::LessonStep(..)
                     | Statement::Goal(..)
                     | Statement::Hint(_)
                     | Statement::Twist(_) => Some(TextAbove::Plain),

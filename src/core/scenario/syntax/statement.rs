@@ -51,7 +51,7 @@ pub(crate) fn statement(
                 | Statement::Hint(text)
                 | Statement::Twist(text)
                 | Statement::See(text)
-                | Statement::Beat(_, text)
+                | Statement::LessonStep(_, text)
                 | Statement::Chinese(Spanned { value: text, .. }) => {
                     *text = joined(std::mem::take(text));
                 }

@@ -9,11 +9,11 @@ use crate::syntax::show::is_show;
 
 pub(super) fn check(scenario: &Scenario, program: &Program) -> Vec<Warning> {
     let presentation = &program.presentation;
-    let beats = program.beats.iter().map(|beat| (beat.line, beat.at_ms));
+    let steps = program.steps.iter().map(|step| (step.line, step.at_ms));
     let asks = program.asks.iter().map(|ask| (ask.line, ask.at_ms));
 
     let mut found = Vec::new();
-    for (step_line, at_ms) in beats.chain(asks) {
+    for (step_line, at_ms) in steps.chain(asks) {
         let Some((period, _)) = presentation.time_chart(step_line) else { continue };
         let end_ms = if period.end == Ms::MAX { at_ms } else { program.until_ms };
         if period.start >= end_ms {

@@ -56,7 +56,7 @@ fn absorbed(scenario: &Scenario) -> Vec<Warning> {
                     | S::Blocking(_)
                     | S::Set(..)
                     | S::RunUntil(_)
-                    | S::Beat(..)
+                    | S::LessonStep(..)
                     | S::Ask(..)
                     | S::Goal(..)
                     | S::Chinese(_)

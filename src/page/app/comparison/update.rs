@@ -32,7 +32,7 @@ impl Root {
             Msg::Compare(against) => {
                 Link::of_page().and_then(|link| link.with) != Some(With::Run(against.clone()))
             }
-            Msg::Play | Msg::Toggle | Msg::SeekBeat(_) | Msg::Tell(_) | Msg::Do(_) => false,
+            Msg::Play | Msg::Toggle | Msg::SeekStep(_) | Msg::Tell(_) | Msg::Do(_) => false,
             Msg::EndCompare | Msg::Follow | Msg::OpenScenario(_) => false,
             msg => self.state.seeks_divergence && !msg.walks(),
         };

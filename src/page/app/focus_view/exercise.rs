@@ -42,7 +42,7 @@ impl Root {
         } else if self.run("", &source, Some(Start::Instant(0))) {
             self.update_url(Entry::Same, None);
         }
-        self.play.jump_to(scenario.program.beats.last().map_or(0, |step| step.at_ms));
+        self.play.jump_to(scenario.program.steps.last().map_or(0, |step| step.at_ms));
         self.visit(Stop::Exercise);
     }
 

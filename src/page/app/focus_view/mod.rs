@@ -166,7 +166,7 @@ impl Root {
         let destination = self.destination();
 
         // A caption appears when its events are drawn, and stays while they are replayed.
-        let stop = match (self.current_stop(), self.frame.beat) {
+        let stop = match (self.current_stop(), self.frame.step) {
             _ if destination == Some(last.stop) && self.play.is_playing() => last.stop,
             _ if let Some(playhead) = self.play.playhead() => playhead.passage.from.0,
             (stop, _) if !is_travelling || stop.is_closing() || stop == Stop::Outcome => stop,

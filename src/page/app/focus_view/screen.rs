@@ -147,7 +147,7 @@ impl Root {
             Msg::OpenTab(Tab::Lesson) => {}
             Msg::Play | Msg::Toggle if self.play.playhead().is_some() => {}
             Msg::OpenTab(_) | Msg::New | Msg::Tell(_) | Msg::SeeWhy(_) => self.require_workbench(),
-            Msg::SeekBeat(_) | Msg::Play | Msg::Toggle if self.play.edited().is_none() => {
+            Msg::SeekStep(_) | Msg::Play | Msg::Toggle if self.play.edited().is_none() => {
                 self.focus.forget_visit();
             }
             Msg::AskAgain(_) => self.focus.forget_visit(),
@@ -161,7 +161,7 @@ impl Root {
     pub(in crate::app) fn arrive(&mut self, at: Option<Start>) {
         self.close_playground();
         self.play.set_playground(is_playground_linked() || self.is_challenge());
-        let is_lesson = !self.play.scenario().program.beats.is_empty();
+        let is_lesson = !self.play.scenario().program.steps.is_empty();
         let is_reload = matches!(at, Some(Start::Stood(_)));
         let restored = read_for_tab(TAB_SCREEN).filter(|_| is_reload);
         let usual = if self.is_challenge() || is_lesson && follows_course() && !is_embedded() {

@@ -63,7 +63,7 @@ impl Root {
     pub(in crate::app) fn open_experiment(&mut self) {
         let scenario = Rc::clone(self.play.scenario());
         let (program, origin) = (&scenario.program, self.origin());
-        let (Some(lesson), Some(step)) = (scenario.lesson_text(), program.beats.last()) else {
+        let (Some(lesson), Some(step)) = (scenario.lesson_text(), program.steps.last()) else {
             return;
         };
         self.open_in_playground(&lesson, step.at_ms, Some(origin), Entry::New);
@@ -144,7 +144,7 @@ impl Root {
         // The workbench may have replaced the scenario.
         self.playground.take_if(|state| title_of(state.controller.script()) != title_of(&text));
         if self.playground.is_none() && !self.restore_playground() {
-            let has_steps = !self.play.scenario().program.beats.is_empty() && !self.is_welcoming();
+            let has_steps = !self.play.scenario().program.steps.is_empty() && !self.is_welcoming();
             let has_origin = has_steps && !self.play.is_playground() || self.state.presenting;
             let origin = has_origin.then(|| self.origin());
             let script = self.script();

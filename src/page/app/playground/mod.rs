@@ -169,7 +169,7 @@ impl Root {
         let controller = &playground.controller;
         let report = controller.report();
 
-        let has_steps = !self.play.scenario().program.beats.is_empty() && !self.is_challenge();
+        let has_steps = !self.play.scenario().program.steps.is_empty() && !self.is_challenge();
         let lesson_stop = playground.origin.as_ref().map_or(Stop::Outcome, |origin| origin.stop);
         let timeline_ms =
             if self.play.is_playground() { report.timeline_ms } else { self.play.until_ms() };

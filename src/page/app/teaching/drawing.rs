@@ -107,12 +107,12 @@ impl OffscreenRun {
         let mut follower = Follower::default();
 
         // A step that names no consumer group keeps that of the step before it.
-        let steps = scenario.program.beats.iter().map(|beat| beat.at_ms);
+        let steps = scenario.program.steps.iter().map(|step| step.at_ms);
         for ms in steps.filter(|ms| *ms < at_ms).chain([at_ms]) {
             self.seek(ms).await?;
 
             let Self { play, state, .. } = self;
-            let place = (play.run_number(), play.beat(), play.asked());
+            let place = (play.run_number(), play.step(), play.asked());
             let session = &play.data().session;
             state.group =
                 follower.follow(place, &scenario, session, state.group).unwrap_or(state.group);

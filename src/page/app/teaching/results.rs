@@ -32,8 +32,8 @@ impl Root {
     /// Records the progress in a catalogue lesson when the frame's step or answers have changed.
     pub(in crate::app) fn record_progress(&mut self) {
         let (program, id) = (&self.frame.scenario.program, &self.frame.scenario.id);
-        let Some(beat) = self.frame.scenario.beat_at(self.frame.now_ms) else { return };
-        let is_last = beat + 1 == program.beats.len();
+        let Some(step) = self.frame.scenario.step_at(self.frame.now_ms) else { return };
+        let is_last = step + 1 == program.steps.len();
         let is_done = is_last && self.has_answered_all();
         let reached = Some((
             self.play.run_number(),
@@ -50,7 +50,7 @@ impl Root {
     pub(in crate::app) fn record_own_lesson(&mut self) {
         let Some(id) = self.own_lesson_id().filter(|_| !self.state.presenting) else { return };
         let (play, program) = (&self.play, &self.play.scenario().program);
-        let last_ms = program.beats.last().map_or(program.until_ms, |beat| beat.at_ms);
+        let last_ms = program.steps.last().map_or(program.until_ms, |step| step.at_ms);
         let is_done = play.now() >= last_ms && self.has_answered_all();
         let status = if is_done { Status::Completed } else { Status::Started };
         let reached = Some((play.run_number(), status));

@@ -41,7 +41,7 @@ impl Narrator<'_> {
         let program = &self.scenario.program;
         let language = lang(self.text.0);
         Some(match stop {
-            Stop::Step(index) => program.beats.get(index)?.heading(language),
+            Stop::Step(index) => program.steps.get(index)?.heading(language),
             Stop::Question(index) => program.asks.get(index)?.question.get(language),
             _ if program.framing.question.en.is_empty() => self.scenario.title(self.text.0),
             _ => program.framing.question.get(language),

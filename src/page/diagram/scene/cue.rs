@@ -85,8 +85,8 @@ impl Parts {
         let renewals = has_word_of(&["renew", "renews", "renewed", "renewal", "renewals", "lease"]);
 
         let program = &scenario.program;
-        let beats = program.beats.iter().map(|beat| beat.line);
-        let mut lines = beats.chain(program.asks.iter().map(|ask| ask.line));
+        let steps = program.steps.iter().map(|lesson_step| lesson_step.line);
+        let mut lines = steps.chain(program.asks.iter().map(|ask| ask.line));
         let cache =
             lines.all(|line| scenario.presentation().part(line, Part::Cache) != Some(false));
 
@@ -324,20 +324,20 @@ impl Cue {
         locale: Locale,
     ) -> Self {
         let (program, world) = (&scenario.program, &outline.world);
-        let beats = program.beats.iter().map(|beat| (beat.line, &beat.text));
+        let steps = program.steps.iter().map(|lesson_step| (lesson_step.line, &lesson_step.text));
         let asks = program.asks.iter().map(|ask| (ask.line, &ask.question));
         let (step, declared) = match stop {
-            Stop::Step(index) => (beats.clone().nth(index), scenario.focus(Some(index), None)),
+            Stop::Step(index) => (steps.clone().nth(index), scenario.focus(Some(index), None)),
             Stop::Question(index) => (asks.clone().nth(index), scenario.focus(None, Some(index))),
             _ => (None, None),
         };
         let of_step =
             |(line, text): (u32, &Text)| Parts::of(scenario, outline, Some((line, &[text][..])));
         // Where no step describes the run, the first step's declarations apply.
-        let first = beats.clone().next().map(|(line, _)| (line, &[][..]));
+        let first = steps.clone().next().map(|(line, _)| (line, &[][..]));
         let usual = Parts::of(scenario, outline, first);
         // The exercise keeps the parts of the last step, and adds those that its control names.
-        let of_exercise = beats.clone().next_back().map_or(usual, |(line, text)| {
+        let of_exercise = steps.clone().next_back().map_or(usual, |(line, text)| {
             let control = scenario.presentation().control().map_or(text, |control| &control.name);
             Parts::of(scenario, outline, Some((line, &[text, control][..])))
         });
@@ -351,7 +351,7 @@ impl Cue {
             },
             _ => step.map_or(usual, of_step),
         };
-        let reserved = beats.chain(asks).map(of_step).fold(parts.or(of_exercise), Parts::or);
+        let reserved = steps.chain(asks).map(of_step).fold(parts.or(of_exercise), Parts::or);
         let topic = declared.and_then(|declared| focus::topic(declared, world)).or(topic);
         let callout = step.and_then(|(line, _)| scenario.presentation().callout(line));
         let pointed = callout.and_then(|callout| resolve(&callout.subject, world, topic));
@@ -365,7 +365,7 @@ impl Cue {
         let of_goal =
             of_goal.filter(|subject| matches!(subject, Subject::Queue(_) | Subject::Client(_)));
         let at_ms = match stop {
-            Stop::Step(index) => program.beats.get(index).map(|beat| beat.at_ms),
+            Stop::Step(index) => program.steps.get(index).map(|lesson_step| lesson_step.at_ms),
             Stop::Question(index) => program.asks.get(index).map(|ask| ask.at_ms),
             _ => None,
         };
@@ -387,8 +387,9 @@ impl Cue {
         }
         let callout = callout.map(|callout| Callout::of(callout, scenario, locale));
         let callout = callout.filter(|_| pointed.is_some() && is_settled);
-        let is_lesson = !program.beats.is_empty();
-        let last_line = program.beats.last().map(|beat| beat.line).filter(|_| stop.is_closing());
+        let is_lesson = !program.steps.is_empty();
+        let last_line =
+            program.steps.last().map(|lesson_step| lesson_step.line).filter(|_| stop.is_closing());
         let open_line = stop.line(program).or(last_line);
         let open = open_line.and_then(|line| scenario.presentation().open_node(line)).map(Rc::from);
         let chart = step.and_then(|(line, _)| {

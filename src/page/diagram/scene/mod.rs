@@ -112,8 +112,8 @@ impl Scene {
         let consumers = states.consumers(&queues);
         let routes = producers::routes(source, &views, &unstored);
         let program = &source.scenario.program;
-        let beats = program.beats.iter().map(|beat| beat.at_ms);
-        let mut steps = beats.chain(program.asks.iter().map(|ask| ask.at_ms));
+        let lesson_steps = program.steps.iter().map(|step| step.at_ms);
+        let mut steps = lesson_steps.chain(program.asks.iter().map(|ask| ask.at_ms));
         let producer_names = source.outline.world.shared.names.producers.iter();
         let shelves = shelves::shelves(source, &views);
         let groups: Vec<_> = by_group(source, &views).map(|(group, _)| group).collect();

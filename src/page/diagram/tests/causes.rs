@@ -62,7 +62,7 @@ fn a_dropped_request_differs_from_a_slow_one() {
 #[test]
 fn a_phone_keeps_dead_letters_off_the_producers_wire() {
     let mut fixture = Fixture::lesson("core-09-dead-letters");
-    let at_ms = fixture.scenario.program.beats[2].at_ms;
+    let at_ms = fixture.scenario.program.steps[2].at_ms;
     let (scene, cue) = fixture.scene((Stop::Step(2), at_ms), Locale::En);
     let picture =
         Picture::of(&scene, &cue, Viewport { size: (390.0, 600.0), is_slide: false }, Locale::En);

@@ -57,7 +57,7 @@ impl Fixture {
         let scenario = self.scenario.clone();
         let shows_repeats = |line| scenario.presentation().part(line, Part::Repeats) == Some(true);
         let mut outcomes = Outcomes::of(&scenario.program);
-        if scenario.program.beats.iter().any(|step| shows_repeats(step.line)) {
+        if scenario.program.steps.iter().any(|step| shows_repeats(step.line)) {
             outcomes = outcomes.merged();
         }
 
@@ -78,7 +78,7 @@ impl Fixture {
 
     /// Returns the step that shows a harm: the first after an anomaly, or the last during a wait.
     fn step_of(&self, harm: &Outcome) -> usize {
-        let steps = &self.scenario.program.beats;
+        let steps = &self.scenario.program.steps;
         let later = steps.partition_point(|step| step.at_ms < harm.at_ms.unwrap_or(Ms::MAX));
         let is_wait = matches!(harm.state, MessageState::BadlyTimed(_));
         (later - usize::from(is_wait)).min(steps.len() - 1)

@@ -128,7 +128,7 @@ impl Fixture {
         let world = session.world();
         let place = match stop {
             Stop::Step(index) => (1, Some(index), None),
-            Stop::Question(index) => (1, scenario.beat_at(now_ms), Some(index)),
+            Stop::Question(index) => (1, scenario.step_at(now_ms), Some(index)),
             _ => (1, None, None),
         };
         let mut follower = crate::state::lesson::follower::Follower::default();
@@ -224,7 +224,7 @@ impl Fixture {
 
     /// Returns the desktop picture of a step, counted from 0.
     fn step(&mut self, index: usize) -> Picture {
-        self.picture(Stop::Step(index), self.scenario.program.beats[index].at_ms)
+        self.picture(Stop::Step(index), self.scenario.program.steps[index].at_ms)
     }
 
     /// Like [`Self::step`], after the user has closed the step's node.
@@ -234,7 +234,7 @@ impl Fixture {
 
     /// Like [`Self::step`], with another open node.
     fn step_with(&mut self, index: usize, node: Option<&str>) -> Picture {
-        let at_ms = self.scenario.program.beats[index].at_ms;
+        let at_ms = self.scenario.program.steps[index].at_ms;
         let (open, mut cue) = self.scene((Stop::Step(index), at_ms), Locale::En);
         cue.open = node.map(Into::into);
 

@@ -89,7 +89,7 @@ fn a_missing_message_stands_at_its_place() {
     ];
     for (id, step, order, status) in cases {
         let mut fixture = Fixture::lesson(id);
-        let at_ms = fixture.scenario.program.beats[step].at_ms;
+        let at_ms = fixture.scenario.program.steps[step].at_ms;
         let (scene, _) = fixture.scene((Stop::Step(step), at_ms), Locale::En);
         let labels: Vec<&str> = scene.rows[0].strip.chips.iter().map(|c| &*c.name.label).collect();
         assert_eq!(labels, order);
@@ -102,7 +102,7 @@ fn a_missing_message_stands_at_its_place() {
 fn a_row_agrees_with_what_waits_outside_it() {
     let statuses = |id: &str, step: usize| {
         let mut fixture = Fixture::lesson(id);
-        let at_ms = fixture.scenario.program.beats[step].at_ms;
+        let at_ms = fixture.scenario.program.steps[step].at_ms;
         let (scene, _) = fixture.scene((Stop::Step(step), at_ms), Locale::En);
         Vec::from_iter(scene.rows.iter().map(|row| row.status.words[0].text.clone()))
     };

@@ -44,14 +44,14 @@ fn every_chart_of_the_lessons_has_content_and_nothing_overlaps() {
     let mut charts = 0;
     for (id, text) in LESSONS {
         let mut fixture = Fixture::with_id(id, text);
-        for (step, beat) in fixture.scenario.program.beats.clone().iter().enumerate() {
-            if fixture.scenario.presentation().time_chart(beat.line).is_none() {
+        for (step, lesson_step) in fixture.scenario.program.steps.clone().iter().enumerate() {
+            if fixture.scenario.presentation().time_chart(lesson_step.line).is_none() {
                 continue;
             }
             charts += 1;
 
             for locale in Locale::ALL {
-                let chart = chart(&mut fixture, step, beat.at_ms, locale).expect(id);
+                let chart = chart(&mut fixture, step, lesson_step.at_ms, locale).expect(id);
                 assert!(chart.rows.iter().any(|row| !row.bars.is_empty()), "{id} {step}");
                 for width in [320.0, 390.0, 1_440.0] {
                     let faults = faults(&Picture::of_time_chart(&chart, width));
@@ -130,7 +130,7 @@ fn beside_a_chart_a_queue_has_no_committed_offset_before_the_first_commit() {
 /// Returns the rows of a lesson's chart at rest. Steps count from 1.
 fn lesson_rows(id: &str, step: usize) -> Vec<String> {
     let mut fixture = Fixture::lesson(id);
-    let at_ms = fixture.scenario.program.beats[step - 1].at_ms;
+    let at_ms = fixture.scenario.program.steps[step - 1].at_ms;
     let chart = chart(&mut fixture, step - 1, at_ms, Locale::En).unwrap();
     chart.rows.iter().map(|row| row.in_words()).collect()
 }
@@ -148,7 +148,7 @@ fn what_a_periodic_task_does_happens_at_one_of_its_ticks() {
 
     for (id, step) in steps {
         let mut fixture = Fixture::lesson(id);
-        let at_ms = fixture.scenario.program.beats[step - 1].at_ms;
+        let at_ms = fixture.scenario.program.steps[step - 1].at_ms;
         let chart = chart(&mut fixture, step - 1, at_ms, Locale::En).unwrap();
         let bars = chart.rows.iter().flat_map(|row| &row.bars);
         let ticks: Vec<i64> =

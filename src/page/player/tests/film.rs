@@ -58,7 +58,7 @@ impl Film {
 
     /// Starts the passage from a time to a step, counted from 0.
     pub(super) fn start_to_step(&mut self, from_ms: Ms, step: usize) -> Rc<Passage> {
-        let to_ms = self.fixture.scenario.program.beats[step].at_ms;
+        let to_ms = self.fixture.scenario.program.steps[step].at_ms;
         self.start((Stop::Intro, from_ms), (Stop::Step(step), to_ms))
     }
 

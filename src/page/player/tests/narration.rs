@@ -115,7 +115,7 @@ fn a_lesson_opens_without_a_fast_forward() {
 #[test]
 fn the_question_takes_the_place_of_a_line_that_is_out_of_date() {
     let mut film = Film::lesson("02-2-sends-in-flight");
-    let from_ms = film.fixture.scenario.program.beats[1].at_ms;
+    let from_ms = film.fixture.scenario.program.steps[1].at_ms;
     let passage = film.start_to_step(from_ms, 2);
 
     let outdated = passage.motions.iter().find(|motion| motion.line == Line::Ends).unwrap();

@@ -70,14 +70,14 @@ fn guided_pacing_waits_at_each_step_while_its_caption_is_read() {
     tab.player.play();
     tab.watch_while(is_at_rest);
 
-    let beats = tab.player.scenario().program.beats.clone();
-    for beat in beats.iter().filter(|beat| beat.at_ms > 0).take(3) {
+    let steps = tab.player.scenario().program.steps.clone();
+    for step in steps.iter().filter(|step| step.at_ms > 0).take(3) {
         tab.watch_while(|player| !is_at_rest(player));
-        assert_eq!(tab.player.now(), beat.at_ms);
+        assert_eq!(tab.player.now(), step.at_ms);
 
         let waited_ms = tab.watch_while(is_at_rest);
-        let late_ms = waited_ms - reading_ms(&beat.text.en);
-        assert!((0.0..=2.0 * FRAME_MS).contains(&late_ms), "{late_ms} at {}", beat.at_ms);
+        let late_ms = waited_ms - reading_ms(&step.text.en);
+        assert!((0.0..=2.0 * FRAME_MS).contains(&late_ms), "{late_ms} at {}", step.at_ms);
     }
 }
 
@@ -86,7 +86,7 @@ fn play_after_a_pause_does_not_wait_for_the_caption() {
     let mut tab = Tab::lesson(LESSON);
     tab.player.read_along();
     tab.play_until_paused();
-    assert!(tab.player.beat().is_some());
+    assert!(tab.player.step().is_some());
 
     tab.player.play();
     assert_eq!(tab.watch_while(is_at_rest), FRAME_MS);
@@ -98,14 +98,14 @@ fn next_reaches_every_step_of_every_lesson_within_a_quarter_of_a_minute() {
         let mut tab = Tab::open(id, text);
         tab.player.set_stop(StopAt::Never);
 
-        for beat in tab.player.scenario().program.beats.clone() {
-            if beat.at_ms > tab.player.now() {
+        for step in tab.player.scenario().program.steps.clone() {
+            if step.at_ms > tab.player.now() {
                 tab.player.play_stretch(false);
             }
             let took_ms = tab.watch_while(Player::is_playing);
 
-            assert_eq!(tab.player.now(), beat.at_ms, "{id}");
-            assert!(took_ms < 15_000.0, "{id}: {took_ms} ms to the step at {}", beat.at_ms);
+            assert_eq!(tab.player.now(), step.at_ms, "{id}");
+            assert!(took_ms < 15_000.0, "{id}: {took_ms} ms to the step at {}", step.at_ms);
         }
     }
 }
@@ -113,7 +113,7 @@ fn next_reaches_every_step_of_every_lesson_within_a_quarter_of_a_minute() {
 #[test]
 fn a_caption_stays_until_the_passage_to_the_next_has_ended() {
     let mut tab = Tab::lesson(LESSON);
-    let [from_ms, to_ms] = [0, 1].map(|step| tab.player.scenario().program.beats[step].at_ms);
+    let [from_ms, to_ms] = [0, 1].map(|step| tab.player.scenario().program.steps[step].at_ms);
     tab.player.jump_to(from_ms);
     tab.player.play_to(Stop::Step(0), (Stop::Step(1), to_ms));
 

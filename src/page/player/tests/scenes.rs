@@ -111,7 +111,7 @@ fn the_tour_shows_all_outcomes_within_a_minute_and_then_stays() {
 fn locks_and_delays_end_on_their_answers() {
     let outcome = |index| {
         let mut fixture = Fixture::of(SceneId::new(index).scenario());
-        let at_ms = fixture.scenario.program.beats[1].at_ms;
+        let at_ms = fixture.scenario.program.steps[1].at_ms;
         let (scene, cue) = fixture.scene((Stop::Step(1), at_ms), Locale::En);
         texts(&Picture::of(&scene, &cue, LAPTOP, Locale::En))
     };

@@ -75,7 +75,7 @@ fn a_lock_is_refused_until_it_expires() {
 #[test]
 fn the_first_lesson_has_no_pills() {
     let mut film = Film::lesson("core-01-why-order-matters");
-    let last = film.fixture.scenario.program.beats.len() - 1;
+    let last = film.fixture.scenario.program.steps.len() - 1;
     let all = signs(&mut film, 0, last);
     assert_eq!(all, ["started"]);
 }

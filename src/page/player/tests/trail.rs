@@ -45,7 +45,7 @@ fn all_legs(player: &Player) -> Vec<Leg> {
 #[test]
 fn every_leg_is_shown_with_every_step_size() {
     for id in ["01-1", "05-1", "06-1", "07-3"] {
-        for size in [StepSize::Event, StepSize::Decision, StepSize::Beat] {
+        for size in [StepSize::Event, StepSize::Decision, StepSize::LessonStep] {
             let mut tab = Tab::lesson(id).at_speed(1.0);
             let until_ms = tab.player.until_ms();
             tab.frame();

@@ -24,8 +24,8 @@ pub(crate) struct Lesson {
     pub question: (&'static str, &'static str),
     /// Duration of the run, in virtual ms.
     pub until_ms: Ms,
-    /// Number of beats (lesson steps).
-    pub beats: usize,
+    /// Number of lesson steps.
+    pub steps: usize,
     /// Estimated time to complete, in minutes.
     pub minutes: usize,
 }

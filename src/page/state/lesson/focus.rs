@@ -64,17 +64,17 @@ mod tests {
             let scenario = Scenario::read(id, text).expect(id);
             let program = &scenario.program;
             let mut session = Session::new(program.seed, program.model.clone(), program.journal());
-            for (index, beat) in program.beats.iter().enumerate() {
+            for (index, step) in program.steps.iter().enumerate() {
                 let Some(focus) = scenario.focus(Some(index), None) else { continue };
-                session.seek_time(beat.at_ms);
-                let (world, place) = (session.world(), format!("{id}:{}", beat.line));
+                session.seek_time(step.at_ms);
+                let (world, place) = (session.world(), format!("{id}:{}", step.line));
                 let declared =
                     [focus.message.is_some(), focus.queue.is_some(), focus.consumer.is_some()];
                 let declared = declared.into_iter().filter(|is_some| *is_some).count();
                 assert_eq!(subjects(focus, world).count(), declared, "{place}");
                 assert_eq!(topic(focus, world).is_some(), focus.topic.is_some(), "{place}");
                 // A lesson begins and ends without a view.
-                let is_inner = index > 0 && index + 1 < program.beats.len();
+                let is_inner = index > 0 && index + 1 < program.steps.len();
                 assert!(is_inner || focus.view.is_none(), "{place}");
                 checked += 1;
             }

@@ -1,6 +1,6 @@
-//! Automatic choice of the consumer group on the diagram: the one that the lesson's current beat or
+//! Automatic choice of the consumer group on the diagram: the one that the lesson's current step or
 //! open question declares or, without a declaration, mentions. The user's own choice holds until
-//! the next beat.
+//! the next step.
 
 use lockstep_scenario::{Focus, Lang};
 use lockstep_sim::base::ids::{ClientId, GroupId, TopicId};
@@ -10,14 +10,14 @@ use lockstep_sim::session::Session;
 
 use crate::state::lesson::scenario::Scenario;
 
-/// Position in a lesson: run number, beat index and index of the open question.
+/// Position in a lesson: run number, step index and index of the open question.
 pub(crate) type Place = (u32, Option<usize>, Option<usize>);
 
 /// Tracker of the lesson position that decides which consumer group to show.
 #[derive(Debug, Default)]
 pub(crate) struct Follower {
     at: Place,
-    /// Whether the user chose a group since the last beat.
+    /// Whether the user chose a group since the last step.
     own: bool,
 }
 
@@ -27,9 +27,9 @@ impl Follower {
         self.own = true;
     }
 
-    /// Whether the run or the beat has changed since the last update.
-    pub(crate) fn moves(&self, (run, beat, _): Place) -> bool {
-        (self.at.0, self.at.1) != (run, beat)
+    /// Whether the run or the step has changed since the last update.
+    pub(crate) fn moves(&self, (run, step, _): Place) -> bool {
+        (self.at.0, self.at.1) != (run, step)
     }
 
     /// Updates the position and returns the group to switch to, or `None` to keep `shown`.
@@ -41,28 +41,28 @@ impl Follower {
         shown: usize,
     ) -> Option<usize> {
         let program = &scenario.program;
-        let (ask_focus, beat_focus) =
+        let (ask_focus, step_focus) =
             (scenario.focus(None, place.2), scenario.focus(place.1, None));
         let is_new = self.moves(place);
         let last = std::mem::replace(&mut self.at, place);
-        let (_, beat, ask) = place;
+        let (_, step, ask) = place;
         self.own &= !is_new;
         if self.own {
             return None;
         }
         let scene = Scene { session, shown: GroupId(shown as u16) };
         let asked = ask.filter(|_| is_new || last.2 != ask).and_then(|ask| program.asks.get(ask));
-        let new_beat = beat.filter(|_| is_new).and_then(|beat| program.beats.get(beat));
+        let new_step = step.filter(|_| is_new).and_then(|step| program.steps.get(step));
         let question = asked.and_then(|ask| {
             scene.declared(ask_focus).or_else(|| scene.about(ask.question.get(Lang::En)))
         });
-        let beat = || {
-            let beat = new_beat?;
+        let step = || {
+            let step = new_step?;
             let heading =
-                scene.declared(beat_focus).or_else(|| scene.about(beat.heading(Lang::En)));
-            heading.or_else(|| scene.about(beat.rest(Lang::En)))
+                scene.declared(step_focus).or_else(|| scene.about(step.heading(Lang::En)));
+            heading.or_else(|| scene.about(step.rest(Lang::En)))
         };
-        question.or_else(beat).map(GroupId::index).filter(|group| *group != shown)
+        question.or_else(step).map(GroupId::index).filter(|group| *group != shown)
     }
 }
 
@@ -189,21 +189,23 @@ mod tests {
 
     use super::*;
 
-    /// Returns the group shown at each beat and question of a lesson, in time order.
+    /// Returns the group shown at each step and question of a lesson, in time order.
     fn followed(id: &str) -> Vec<(i64, String)> {
         let text = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
         let scenario = Scenario::read("", &text).unwrap();
         let program = &scenario.program;
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
-        let mut instants: Vec<i64> = program.beats.iter().map(|beat| beat.at_ms).collect();
+        let mut instants: Vec<i64> =
+            program.steps.iter().map(|lesson_step| lesson_step.at_ms).collect();
         instants.extend(program.asks.iter().map(|ask| ask.at_ms));
         instants.sort_unstable();
         let (mut follower, mut shown) = (Follower::default(), 0);
         let step = |at_ms: i64| {
             session.seek_time(at_ms);
-            let beat = program.beats.iter().take_while(|beat| beat.at_ms <= at_ms).count();
+            let lesson_step =
+                program.steps.iter().take_while(|lesson_step| lesson_step.at_ms <= at_ms).count();
             let ask = program.asks.iter().position(|ask| ask.at_ms == at_ms);
-            let place = (1, beat.checked_sub(1), ask);
+            let place = (1, lesson_step.checked_sub(1), ask);
             shown = follower.follow(place, &scenario, &session, shown).unwrap_or(shown);
             (at_ms, session.world().shared.names.groups[shown].name.clone())
         };
@@ -215,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn the_group_that_a_beat_or_question_names_is_shown() {
+    fn the_group_that_a_step_or_question_names_is_shown() {
         let shown = followed("05-2-max-reconsume");
         assert!(shown.contains(&(5_500, "shipping".to_owned())), "{shown:?}");
         assert!(shown.contains(&(60_000, "billing".to_owned())), "{shown:?}");
@@ -229,7 +231,7 @@ mod tests {
     #[test]
     fn a_message_selects_the_group_that_has_yet_to_consume_it() {
         let shown = followed("01-2-life-of-a-message");
-        // The previous beat was about audit, which consumed A2 long ago.
+        // The previous step was about audit, which consumed A2 long ago.
         assert!(shown.contains(&(4_000, "audit".to_owned())), "{shown:?}");
         assert!(shown.contains(&(7_200, "billing".to_owned())), "{shown:?}");
         // T1 is still delayed; it was sent to the topic that cancel subscribes to.
@@ -257,14 +259,14 @@ mod tests {
     }
 
     #[test]
-    fn the_users_choice_holds_until_the_next_beat() {
+    fn the_users_choice_holds_until_the_next_step() {
         let text = std::fs::read_to_string("www/lessons/05-2-max-reconsume.scn").unwrap();
         let scenario = Scenario::read("", &text).unwrap();
         let program = &scenario.program;
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
         session.seek_time(5_500);
         let mut follower = Follower::default();
-        // The second beat names no group, and the question names a group that is not shown.
+        // The second step names no group, and the question names a group that is not shown.
         assert_eq!(follower.follow((1, Some(1), None), &scenario, &session, 0), None);
         follower.chosen();
         assert_eq!(follower.follow((1, Some(1), Some(0)), &scenario, &session, 0), None);

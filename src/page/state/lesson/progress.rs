@@ -27,9 +27,9 @@ pub(super) fn export(_key: &str, _value: &str) -> File {
 /// Completion status of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Mark {
-    /// At least one beat was seen.
+    /// At least one step was seen.
     Begun,
-    /// All questions are answered, and the last beat or the takeaway was seen.
+    /// All questions are answered, and the last step or the takeaway was seen.
     Done,
 }
 

@@ -7,16 +7,16 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
-/// Returns the index of the beat that reveals the answer: the first at or after the question.
+/// Returns the index of the step that reveals the answer: the first at or after the question.
 pub(crate) fn told_by(program: &Program, ask: usize) -> Option<usize> {
     let asked_ms = program.asks.get(ask)?.at_ms;
-    program.beats.iter().position(|beat| beat.at_ms >= asked_ms)
+    program.steps.iter().position(|step| step.at_ms >= asked_ms)
 }
 
-/// Returns the time at which the answer is decided, in ms: that of the revealing beat.
+/// Returns the time at which the answer is decided, in ms: that of the revealing step.
 pub(crate) fn decided_ms(program: &Program, ask: usize) -> Option<Ms> {
-    let beat = told_by(program, ask).and_then(|beat| program.beats.get(beat));
-    beat.map(|beat| beat.at_ms).or_else(|| program.asks.get(ask).map(|ask| ask.at_ms))
+    let step = told_by(program, ask).and_then(|step| program.steps.get(step));
+    step.map(|step| step.at_ms).or_else(|| program.asks.get(ask).map(|ask| ask.at_ms))
 }
 
 /// Usefulness of a subject's current state for explaining the answer to a question.
@@ -47,7 +47,7 @@ pub(crate) fn tells(run: &Run<'_>, subject: Option<Subject>, shown: GroupId) -> 
 }
 
 /// Returns the entity that a question is about, given a session at the time of the answer. Searches
-/// the correct choice, the revealing beat's heading, the question and the rest of the beat, in that
+/// the correct choice, the revealing step's heading, the question and the rest of the step, in that
 /// order. Queue names refer to the topic of `shown`, the consumer group on the diagram.
 pub(crate) fn about(
     program: &Program,
@@ -58,9 +58,9 @@ pub(crate) fn about(
     let question = program.asks.get(ask)?;
     let right = question.choices.iter().find(|choice| choice.right);
     let right = right.map_or("", |choice| choice.text.get(Lang::En));
-    let beat = told_by(program, ask).and_then(|beat| program.beats.get(beat));
-    let beat_texts = beat.map_or(["", ""], |beat| [beat.heading(Lang::En), beat.rest(Lang::En)]);
-    let texts = [right, beat_texts[0], question.question.get(Lang::En), beat_texts[1]];
+    let step = told_by(program, ask).and_then(|step| program.steps.get(step));
+    let step_texts = step.map_or(["", ""], |step| [step.heading(Lang::En), step.rest(Lang::En)]);
+    let texts = [right, step_texts[0], question.question.get(Lang::En), step_texts[1]];
     let named = texts.into_iter().find_map(|text| first_subject(text, session.world(), shown));
     // Questions about threads or a whole group fall back to the group's first queue.
     named.or_else(|| queue_of(session.world(), shown, 0).map(Subject::Queue))

@@ -50,8 +50,8 @@ fn every_question_leads_to_a_reason() {
             assert!(decided_ms >= question.at_ms, "{name}");
             let mut stand = |at_ms: i64| {
                 session.seek_time(at_ms);
-                let beat = program.beats.iter().take_while(|beat| beat.at_ms <= at_ms).count();
-                let place = (1, beat.checked_sub(1), None);
+                let step = program.steps.iter().take_while(|step| step.at_ms <= at_ms).count();
+                let place = (1, step.checked_sub(1), None);
                 let group = Follower::default().follow(place, &scenario, &session, shown);
                 shown = group.unwrap_or(shown);
                 let shown = GroupId(shown as u16);

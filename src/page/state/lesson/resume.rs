@@ -54,7 +54,7 @@ impl ResumePoint {
     /// Returns the remaining share of the lesson's estimated time.
     pub(crate) fn minutes_left(&self) -> usize {
         let lesson = self.place.lesson;
-        let steps = lesson.beats + EXERCISE_STEPS;
+        let steps = lesson.steps + EXERCISE_STEPS;
         (lesson.minutes * (steps - self.step)).div_ceil(steps)
     }
 
@@ -63,7 +63,7 @@ impl ResumePoint {
     fn parse(text: &str) -> Option<Self> {
         let mut words = text.splitn(4, ' ');
         let place = LessonPosition::of(words.next()?)?;
-        let step = words.next()?.parse::<usize>().ok()?.min(place.lesson.beats);
+        let step = words.next()?.parse::<usize>().ok()?.min(place.lesson.steps);
         let name = words.next()?;
         let question = || name.strip_prefix("question-")?.parse::<usize>().ok()?.checked_sub(1);
         let stop = match name {
@@ -132,7 +132,7 @@ mod tests {
             assert_eq!(ResumePoint::parse(text), None, "{text}");
         }
         let late = point(&format!("{CRASH} 999 question-0"));
-        assert_eq!(late.stop, Stop::Step(late.place.lesson.beats - 1));
+        assert_eq!(late.stop, Stop::Step(late.place.lesson.steps - 1));
     }
 
     #[test]

@@ -124,10 +124,10 @@ impl Scenario {
 
     /// Returns the declared focus of the question `ask` or, if there is no question, of the step
     /// `beat`. Both are indices.
-    pub(crate) fn focus(&self, beat: Option<usize>, ask: Option<usize>) -> Option<&Focus> {
+    pub(crate) fn focus(&self, step: Option<usize>, ask: Option<usize>) -> Option<&Focus> {
         let line = match ask {
             Some(ask) => self.program.asks.get(ask)?.line,
-            None => self.program.beats.get(beat?)?.line,
+            None => self.program.steps.get(step?)?.line,
         };
         self.program.focuses.iter().find(|focus| focus.step_line == line)
     }
@@ -224,9 +224,9 @@ impl Scenario {
         self.program.title.get(lang(locale))
     }
 
-    /// Returns the index of the beat that is current at `now_ms`.
-    pub(crate) fn beat_at(&self, now_ms: Ms) -> Option<usize> {
-        self.program.beats.iter().take_while(|beat| beat.at_ms <= now_ms).count().checked_sub(1)
+    /// Returns the index of the step that is current at `now_ms`.
+    pub(crate) fn step_at(&self, now_ms: Ms) -> Option<usize> {
+        self.program.steps.iter().take_while(|step| step.at_ms <= now_ms).count().checked_sub(1)
     }
 }
 
@@ -320,7 +320,7 @@ mod tests {
                 .collect();
             let (whole, rest) =
                 (lockstep_scenario::load(&text).unwrap(), lockstep_scenario::load(&rest).unwrap());
-            assert!(rest.beats.is_empty() && rest.goals.is_empty() && rest.asks.is_empty());
+            assert!(rest.steps.is_empty() && rest.goals.is_empty() && rest.asks.is_empty());
             assert_eq!(rest.journal(), whole.journal(), "{}", path.display());
             assert_eq!(rest.expectations.len(), whole.expectations.len());
         }

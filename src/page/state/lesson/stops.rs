@@ -38,7 +38,7 @@ impl Stop {
     /// Whether it describes the run at a time. Only steps and questions have one of their own.
     pub(crate) fn describes(self, program: &Program, now_ms: Ms) -> bool {
         match self {
-            Self::Step(index) => program.beats.get(index).is_some_and(|beat| beat.at_ms == now_ms),
+            Self::Step(index) => program.steps.get(index).is_some_and(|step| step.at_ms == now_ms),
             Self::Question(index) => program.asks.get(index).is_some_and(|ask| ask.at_ms == now_ms),
             _ => true,
         }
@@ -47,7 +47,7 @@ impl Stop {
     /// Returns the source line of a step or a question.
     pub(crate) fn line(self, program: &Program) -> Option<u32> {
         match self {
-            Self::Step(index) => Some(program.beats.get(index)?.line),
+            Self::Step(index) => Some(program.steps.get(index)?.line),
             Self::Question(index) => Some(program.asks.get(index)?.line),
             _ => None,
         }
@@ -66,7 +66,7 @@ pub(crate) fn stops(program: &Program, asks: bool) -> Vec<(Stop, Ms)> {
     let slides = slides.filter(|slide| !matches!(slide.kind, SlideKind::Answer(_)));
     let mut all: Vec<(Stop, Ms)> = slides.map(|slide| (slide.kind.into(), slide.at_ms)).collect();
     all.dedup();
-    if !program.beats.is_empty() && !program.about.en.is_empty() {
+    if !program.steps.is_empty() && !program.about.en.is_empty() {
         all.push((Stop::Takeaway, all.last().map_or(0, |last| last.1)));
     }
     all

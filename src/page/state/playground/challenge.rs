@@ -70,7 +70,7 @@ impl Challenge {
             goal: goal.text,
             hints: goal.hints,
             takeaway: program.about,
-            start_ms: program.beats.first().map_or(STARTER_READY_MS, |beat| beat.at_ms),
+            start_ms: program.steps.first().map_or(STARTER_READY_MS, |step| step.at_ms),
         })
     }
 

@@ -66,7 +66,7 @@ impl<'a> Writer<'a> {
         if self.scenario.presentation().allowed_controls().is_none() {
             return (String::new(), self.text.invitation().to_owned());
         }
-        let (locale, step) = (self.text.0, self.scenario.program.beats.first());
+        let (locale, step) = (self.text.0, self.scenario.program.steps.first());
         let text = step.map_or("", |step| step.text.get(lang(locale)));
         let rest = step.map(|step| step.rest(lang(locale))).filter(|rest| !rest.is_empty());
         let heading = text.strip_suffix(rest.unwrap_or("")).unwrap_or(text).trim_end();

@@ -75,8 +75,8 @@ impl Caption {
         Some(match stop {
             Stop::Intro => Self::new(program.framing.question.get(language), ""),
             Stop::Step(index) => Self::new(
-                program.beats[index].heading(language),
-                program.beats[index].rest(language),
+                program.steps[index].heading(language),
+                program.steps[index].rest(language),
             ),
             Stop::Question(index) => {
                 let choices: Vec<&str> = shown_choices(scenario, index)

@@ -74,8 +74,8 @@ pub(crate) fn slides_with(program: &Program, asks: bool, ending: Ending) -> Vec<
         let answer_ms = decided_ms(program, index).unwrap_or(ask.at_ms).min(next_ms);
         [slide(SlideKind::Question(index), ask.at_ms), slide(SlideKind::Answer(index), answer_ms)]
     });
-    let steps = program.beats.iter().enumerate();
-    let steps = steps.map(|(index, beat)| slide(SlideKind::Step(index), beat.at_ms));
+    let steps = program.steps.iter().enumerate();
+    let steps = steps.map(|(index, step)| slide(SlideKind::Step(index), step.at_ms));
     // A question comes before a step at the same time, which may reveal its answer.
     let mut numbered: Vec<(usize, Slide)> = questions.chain(steps).enumerate().collect();
     numbered.order_by_key(|(number, slide)| (slide.at_ms, *number));
@@ -83,7 +83,7 @@ pub(crate) fn slides_with(program: &Program, asks: bool, ending: Ending) -> Vec<
     if all.first().is_none_or(|first| first.at_ms > 0) {
         all.insert(0, slide(SlideKind::Intro, 0));
     }
-    if program.beats.is_empty() {
+    if program.steps.is_empty() {
         all.push(slide(SlideKind::Outcome, program.until_ms));
     }
     let end_ms = all.last().map_or(0, |last| last.at_ms);
@@ -133,10 +133,10 @@ pub(crate) fn notes<'a>(
     let of_track = |target| item.into_iter().flat_map(move |item| item.notes_for(target));
     match kind {
         SlideKind::Step(index) => {
-            let beat = &program.beats[index];
+            let step = &program.steps[index];
             // Steps are sorted by time, but notes count them in source order.
-            let number = program.beats.iter().filter(|other| other.line <= beat.line).count();
-            of_track(NoteTarget::Step(number)).chain(&beat.notes).collect()
+            let number = program.steps.iter().filter(|other| other.line <= step.line).count();
+            of_track(NoteTarget::Step(number)).chain(&step.notes).collect()
         }
         SlideKind::Question(index) | SlideKind::Answer(index) => {
             // The nth note belongs to the nth question, and any further ones to the last.

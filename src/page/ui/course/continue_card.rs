@@ -63,12 +63,12 @@ pub(super) fn ContinueCard(Props { frame, lessons, on }: &Props) -> Html {
 
 /// Renders a dot for each step, and the name of the stop.
 fn position(point: &ResumePoint, locale: Locale) -> Html {
-    let steps = point.place.lesson.beats;
+    let steps = point.place.lesson.steps;
     let name = match point.stop {
         Stop::Intro => return Html::default(),
         Stop::Exercise => FocusText(locale).exercise().to_owned(),
         Stop::Question(_) => FocusText(locale).question().to_owned(),
-        _ => Shell(locale).beat_of(point.step, steps),
+        _ => Shell(locale).step_of(point.step, steps),
     };
     let dot = |step: usize| {
         let is_current = point.stop == Stop::Step(step);

@@ -108,7 +108,7 @@ impl Lessons {
         };
         let status = match (mark, current.filter(|current| current.step > 0)) {
             (Some(Mark::Done), _) => sign(Icon::Check, 18, PickerText(self.locale).done()),
-            (_, Some(current)) => html! { <b>{ format!("{}/{}", current.step, lesson.beats) }</b> },
+            (_, Some(current)) => html! { <b>{ format!("{}/{}", current.step, lesson.steps) }</b> },
             (Some(Mark::Begun), _) => {
                 let name = PickerText(self.locale).begun();
                 html! { <span class="picker-mark is-begun" role="img" aria-label={name} title={name}></span> }

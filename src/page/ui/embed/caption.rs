@@ -1,6 +1,6 @@
 //! The caption of the embedded player.
 
-use lockstep_scenario::Beat;
+use lockstep_scenario::LessonStep;
 use yew::prelude::*;
 
 use crate::i18n::panel::PanelText;
@@ -14,8 +14,10 @@ pub(super) fn caption(frame: &Frame) -> Html {
     let program = &frame.scenario.program;
     let violation = violation_sentence(frame);
     let is_broken = violation.is_some();
-    let step =
-        frame.beat.and_then(|beat| program.beats.get(beat)).map(|beat| beat_text(beat, frame));
+    let step = frame
+        .step
+        .and_then(|lesson_step| program.steps.get(lesson_step))
+        .map(|lesson_step| step_text(lesson_step, frame));
 
     // The lesson's summary could reveal the answer to its question.
     let question = &program.framing.question;
@@ -24,10 +26,9 @@ pub(super) fn caption(frame: &Frame) -> Html {
     let words = words.as_deref().unwrap_or(opening.get(lang(frame.locale)));
 
     // All steps are stacked invisibly, so that the diagram keeps its size.
-    let room = program
-        .beats
-        .iter()
-        .map(|beat| html! { <i aria-hidden="true" data-words={beat_text(beat, frame)} /> });
+    let room = program.steps.iter().map(
+        |lesson_step| html! { <i aria-hidden="true" data-words={step_text(lesson_step, frame)} /> },
+    );
 
     html! {
         <div class={classes!("narration", is_broken.then_some("is-broken"))}>
@@ -40,10 +41,10 @@ pub(super) fn caption(frame: &Frame) -> Html {
     }
 }
 
-/// Returns a beat's text, marked as outdated if the run has diverged from the lesson.
-fn beat_text(beat: &Beat, frame: &Frame) -> String {
-    let words = beat.text.get(lang(frame.locale));
-    match frame.told_before(beat.at_ms) {
+/// Returns a step's text, marked as outdated if the run has diverged from the lesson.
+fn step_text(step: &LessonStep, frame: &Frame) -> String {
+    let words = step.text.get(lang(frame.locale));
+    match frame.told_before(step.at_ms) {
         true => PanelText(frame.locale).was(words),
         false => words.to_owned(),
     }

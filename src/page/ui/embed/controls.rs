@@ -26,7 +26,7 @@ pub(super) struct Props {
 #[component]
 pub(super) fn Controls(props: &Props) -> Html {
     let Props { frame, on } = props;
-    let (texts, steps) = (TransportText(frame.locale), frame.scenario.program.beats.len());
+    let (texts, steps) = (TransportText(frame.locale), frame.scenario.program.steps.len());
     let slider = use_slider(frame.until_ms);
     let oninput = on.filter_reform(|event: InputEvent| {
         event.target_unchecked_into::<HtmlInputElement>().value().parse().ok().map(Msg::Scrub)
@@ -36,7 +36,7 @@ pub(super) fn Controls(props: &Props) -> Html {
     };
     let (size, back, forward) = match steps {
         0 => (StepSize::Decision, texts.back_decision(), texts.forward_decision()),
-        _ => (StepSize::Beat, texts.back_beat(), texts.forward_beat()),
+        _ => (StepSize::LessonStep, texts.back_step(), texts.forward_step()),
     };
     let (play_icon, play) =
         if frame.playing { (Icon::Pause, texts.pause()) } else { (Icon::Play, texts.play()) };
@@ -56,7 +56,7 @@ pub(super) fn Controls(props: &Props) -> Html {
             { button("icon-button framed", forward, Icon::Forward, onward) }
             <input ref={slider} class="transport-slider" type="range" min="0" max={frame.until_ms.to_string()} step="1"
                 aria-label={texts.clock()} {oninput} />
-            <span class="embed-step">{ frame.beat.map(|step| Shell(frame.locale).beat_of(step + 1, steps)) }</span>
+            <span class="embed-step">{ frame.step.map(|step| Shell(frame.locale).step_of(step + 1, steps)) }</span>
             <span class="clock-box">
                 <span class="clock-room" aria-hidden="true">{ room(frame.now_ms) }</span>
                 <span class="clock" data-timed={Timed::Clock.value()}></span>

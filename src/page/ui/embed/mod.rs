@@ -56,7 +56,7 @@ pub(crate) fn Player(props: &Props) -> Html {
             if throttled.pair.is_some() {
                 { lazy(Part::Comparison { throttled: throttled.clone(), on_second }, frame, &on) }
             } else {
-                <Diagram frame={frame.clone()} throttled={throttled.clone()} stop={frame.beat.map_or(Stop::Outcome, Stop::Step)} on={on.clone()} />
+                <Diagram frame={frame.clone()} throttled={throttled.clone()} stop={frame.step.map_or(Stop::Outcome, Stop::Step)} on={on.clone()} />
             }
             <>{ lazy(Part::MotionLine, frame, &on) }</>
             { caption::caption(throttled) }

@@ -110,10 +110,10 @@ pub(crate) fn ClipForm(Props { frame }: &Props) -> Html {
 fn choices(frame: &Frame) -> Vec<(Option<ClipRange>, String)> {
     let text = ClipText(frame.locale);
     let mut all = Vec::new();
-    if frame.scenario.program.beats.last().is_some_and(|last| !frame.told_before(last.at_ms))
+    if frame.scenario.program.steps.last().is_some_and(|last| !frame.told_before(last.at_ms))
         && frame.written.is_none()
     {
-        all.extend(frame.beat.map(|step| (Some(ClipRange::Step(step)), text.step(step + 1))));
+        all.extend(frame.step.map(|step| (Some(ClipRange::Step(step)), text.step(step + 1))));
         all.push((Some(ClipRange::Lesson), text.lesson().to_owned()));
     }
     all.push((None, text.period().to_owned()));

@@ -83,7 +83,7 @@ impl LessonRuns {
 
 fn outcomes(scenario: &Scenario, source: &str) -> Option<Outcomes> {
     let shows_repeats = |line| scenario.presentation().part(line, Part::Repeats) == Some(true);
-    let is_merged = scenario.program.beats.iter().any(|step| shows_repeats(step.line));
+    let is_merged = scenario.program.steps.iter().any(|step| shows_repeats(step.line));
 
     let outcomes = Outcomes::of(&load(source).ok()?);
     Some(if is_merged { outcomes.merged() } else { outcomes })

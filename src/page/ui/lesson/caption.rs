@@ -57,10 +57,13 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
     let heading = |text: &str| with_code(frame, text, false);
     let question = program.framing.question.get(language);
     let (kind, content) = match view.stop {
-        Stop::Step(index) if index < program.beats.len() => {
-            let beat = &program.beats[index];
-            let step =
-                say(heading(beat.heading(language)), feedback(frame, index), beat.rest(language));
+        Stop::Step(index) if index < program.steps.len() => {
+            let lesson_step = &program.steps[index];
+            let step = say(
+                heading(lesson_step.heading(language)),
+                feedback(frame, index),
+                lesson_step.rest(language),
+            );
             ("step", if view.has_task { lazy(Part::Exercise(Some(step)), frame, on) } else { step })
         }
         Stop::Question(index) if index < program.asks.len() => {
@@ -117,11 +120,11 @@ fn room(frame: &Frame, view: &FocusView) -> Html {
     let language = lang(frame.locale);
 
     let task = if Slider::of(&frame.scenario).is_some() { "has-slider" } else { "has-switch" };
-    let steps = program.beats.iter().enumerate().map(|(index, beat)| {
+    let steps = program.steps.iter().enumerate().map(|(index, step)| {
         let is_answer = (0..program.asks.len()).any(|ask| told_by(program, ask) == Some(index));
-        let has_task = index + 1 == program.beats.len() && !program.goals.is_empty();
+        let has_task = index + 1 == program.steps.len() && !program.goals.is_empty();
         let class = classes!(is_answer.then_some("has-feedback"), has_task.then_some(task));
-        (class, beat.heading(language), beat.rest(language))
+        (class, step.heading(language), step.rest(language))
     });
     let asks = program.asks.iter().filter(|_| frame.pair.is_none());
     let questions = asks.map(|ask| (classes!("has-options"), ask.question.get(language), ""));

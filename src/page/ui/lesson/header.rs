@@ -47,7 +47,7 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
     // Before the first step, a lesson's consumers may not have started.
     let is_interlude = position.is_some_and(|at| at.interlude().is_some());
     let has_run = frame.now_ms > 0 && !is_interlude && frame.pair.is_none();
-    let has_steps = !frame.scenario.program.beats.is_empty();
+    let has_steps = !frame.scenario.program.steps.is_empty();
     let is_own_lesson = has_steps && frame.scenario.lesson_id().is_none() && frame.pair.is_none();
     let (text, leave_text) = (PresenterText(locale), Shell(locale).leave_present());
     html! {

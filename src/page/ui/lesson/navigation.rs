@@ -67,7 +67,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             let label = if awaits_fix {
                 WorkshopText(frame.locale).show_fix()
             } else if is_interlude {
-                Shell(frame.locale).next_beat()
+                Shell(frame.locale).next_step()
             } else {
                 onward(frame, &view)
             };
@@ -79,7 +79,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
                 _ => labelled(label, Icon::Right),
             };
             let primary = (content, next);
-            ((shell.previous_beat(), view.on(Request::Back)), second, primary)
+            ((shell.previous_step(), view.on(Request::Back)), second, primary)
         }
         false => (
             (transport.back_decision(), emit(Msg::StepBack(StepSize::Decision))),
@@ -102,7 +102,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     let is_primary = frame.presenting || !is_optional;
     let is_action = view.action.is_some() || offer.is_some();
     html! {<>
-        <nav class="caption-nav" aria-label={shell.beats()}>
+        <nav class="caption-nav" aria-label={shell.steps()}>
             <button class="button caption-back" aria-label={back.0} title={back.0} aria-disabled={is_first.to_string()} onclick={back.1}>{ sized(Icon::Left, 18) }</button>
             <button class="button caption-replay" aria-label={second.1} title={second.1} onclick={second.2}>
                 { second.0 }
@@ -170,7 +170,7 @@ pub(crate) fn replay_icon() -> Html {
 
 /// Returns the label of the primary button, which names where it leads.
 fn onward(frame: &Frame, view: &FocusView) -> &'static str {
-    let (text, next) = (FocusText(frame.locale), Shell(frame.locale).next_beat());
+    let (text, next) = (FocusText(frame.locale), Shell(frame.locale).next_step());
     let is_unfinished = frame.told_before(frame.now_ms)
         && frame.now_ms < frame.until_ms
         && !view.exercise.is_slid();
@@ -199,7 +199,7 @@ pub(super) fn name(frame: &Frame, stop: Stop) -> String {
     let text = FocusText(frame.locale);
     let name = match stop {
         Stop::Step(index) => {
-            return Shell(frame.locale).beat_of(index + 1, frame.scenario.program.beats.len())
+            return Shell(frame.locale).step_of(index + 1, frame.scenario.program.steps.len())
         }
         Stop::Intro => text.intro(),
         Stop::Question(_) => text.question(),

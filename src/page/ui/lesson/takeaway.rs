@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::Beat;
+use lockstep_scenario::LessonStep;
 use yew::prelude::*;
 
 use super::background::practice;
@@ -27,9 +27,9 @@ pub(crate) struct Props {
 }
 
 /// Returns the lesson's conclusion as a step, whose heading is its rule.
-pub(super) fn rule(frame: &Frame) -> Option<Beat> {
+pub(super) fn rule(frame: &Frame) -> Option<LessonStep> {
     let program = &frame.scenario.program;
-    Some(Beat { text: program.about.clone(), ..program.beats.last()?.clone() })
+    Some(LessonStep { text: program.about.clone(), ..program.steps.last()?.clone() })
 }
 
 /// Returns the question of the lesson's experiment. Those of the library are edits of the source.

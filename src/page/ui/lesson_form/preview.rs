@@ -30,7 +30,7 @@ pub(super) fn StepPreview(Props { source, name }: &Props) -> Html {
         let (source, name) = wanted.clone();
         let timeout = Timeout::new(TYPING_PAUSE_MS, move || {
             let Ok(scenario) = Scenario::read("", &source) else { return set_drawn.set(None) };
-            let Some(step) = scenario.program.beats.first() else { return };
+            let Some(step) = scenario.program.steps.first() else { return };
             let slide = Slide { kind: SlideKind::Step(0), at_ms: step.at_ms };
             let done = move |drawing| set_drawn.set(Some((source.clone(), name.clone(), drawing)));
             send.emit(Request::Preview(Rc::new(scenario), slide, done.into()));

@@ -61,7 +61,7 @@ impl Content {
             }
             (None, SlideKind::Intro) => {
                 let question = scenario.program.framing.question.get(language);
-                let is_lesson = !scenario.program.beats.is_empty();
+                let is_lesson = !scenario.program.steps.is_empty();
                 let has_card =
                     !question.is_empty() || is_lesson && !scenario.title(locale).is_empty();
                 has_card.then(|| card(lesson_title(position, locale), question))?

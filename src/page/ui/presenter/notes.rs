@@ -121,7 +121,7 @@ fn clicked(event: &Event) -> Option<Request> {
 fn list_entry(kind: SlideKind, program: &Program, locale: Locale) -> Html {
     let (number, name) = match kind {
         SlideKind::Step(index) => {
-            (Some(index + 1), program.beats[index].heading(lang(locale)).to_owned())
+            (Some(index + 1), program.steps[index].heading(lang(locale)).to_owned())
         }
         kind => (None, slide_name(kind, locale)),
     };

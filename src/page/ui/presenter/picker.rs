@@ -66,7 +66,7 @@ fn name(position: &Position, locale: Locale) -> String {
     match position.kind() {
         SlideKind::Intro => title,
         SlideKind::Step(index) => {
-            format!("— {}", position.scenario.program.beats[index].heading(lang(locale)))
+            format!("— {}", position.scenario.program.steps[index].heading(lang(locale)))
         }
         kind => format!("— {}", slide_name(kind, locale)),
     }

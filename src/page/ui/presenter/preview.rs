@@ -71,7 +71,7 @@ pub(super) fn caption(position: &Position) -> Vec<&Text> {
     let program = &position.scenario.program;
     let goals = || program.goals.iter().map(|goal| &goal.text).collect();
     match position.kind() {
-        SlideKind::Step(index) => vec![&program.beats[index].text],
+        SlideKind::Step(index) => vec![&program.steps[index].text],
         SlideKind::Question(index) | SlideKind::Answer(index) => {
             vec![&program.asks[index].question]
         }

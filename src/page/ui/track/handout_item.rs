@@ -129,7 +129,7 @@ impl Section<'_> {
             SlideKind::Answer(_) => return Html::default(),
             SlideKind::Intro | SlideKind::Outcome => Html::default(),
             SlideKind::Step(index) => html! {
-                <p class="handout-step"><b>{ index + 1 }</b><span>{ self.text(&program.beats[index].text) }</span></p>
+                <p class="handout-step"><b>{ index + 1 }</b><span>{ self.text(&program.steps[index].text) }</span></p>
             },
             SlideKind::Question(index) => html! {
                 <div class="handout-question">

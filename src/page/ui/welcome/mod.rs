@@ -93,7 +93,7 @@ fn Ways(WaysProps { locale, on }: &WaysProps) -> Html {
 /// Renders the sentence, and the link to the scene's lesson or, after the tour, to the first.
 fn outcome(frame: &Frame, welcome: Welcome, on: &Callback<Msg>) -> Html {
     let sentence = match welcome.stop() {
-        Stop::Step(index) => frame.scenario.program.beats.get(index).map(|step| &step.text),
+        Stop::Step(index) => frame.scenario.program.steps.get(index).map(|step| &step.text),
         _ => frame.scenario.presentation().solved(),
     };
     let sentence = sentence.map_or("", |text| text.get(lang(frame.locale)));

@@ -30,7 +30,7 @@ pub fn use_concern(frame: &Rc<Frame>, show: impl FnOnce(MessageQueue) + 'static)
         (
             Rc::as_ptr(&frame.scenario) as usize,
             frame.generation,
-            frame.beat,
+            frame.step,
             frame.asked,
             frame.violations.len(),
         ),
@@ -46,7 +46,7 @@ pub fn use_concern(frame: &Rc<Frame>, show: impl FnOnce(MessageQueue) + 'static)
 
 /// Whether the step declares a message that is in no queue yet, for example while it travels.
 fn is_awaited(frame: &Frame) -> bool {
-    let focus = frame.scenario.focus(frame.beat, frame.asked);
+    let focus = frame.scenario.focus(frame.step, frame.asked);
     focus.and_then(|focus| focus.message.as_ref()).is_some_and(|label| {
         let label = label.value.to_string();
         let mut slots = frame.diagram.queues.iter().flat_map(|queue| &queue.slots);
@@ -67,14 +67,14 @@ pub(crate) fn bring(host: &Element, (top, bottom): (f64, f64), above: f64) {
 /// lesson step, in that order. A declared subject takes precedence over the English text.
 fn queue(frame: &Frame) -> Option<MessageQueue> {
     let of_text = |text: &str| of_subject(frame, labels::subject(frame, text)?);
-    let declared = |beat, ask| {
-        let (focus, core) = (frame.scenario.focus(beat, ask)?, frame.core.read());
+    let declared = |step, ask| {
+        let (focus, core) = (frame.scenario.focus(step, ask)?, frame.core.read());
         let mut subjects = subjects(focus, core.session.world());
         subjects.find_map(|subject| of_subject(frame, subject))
     };
     let program = &frame.scenario.program;
     let ask = || program.asks.get(frame.asked?);
-    let beat = || program.beats.get(frame.beat?);
+    let step = || program.steps.get(frame.step?);
     frame
         .selection
         .and_then(|subject| of_subject(frame, subject))
@@ -84,16 +84,16 @@ fn queue(frame: &Frame) -> Option<MessageQueue> {
         })
         .or_else(|| declared(None, frame.asked))
         .or_else(|| of_text(ask()?.question.get(Lang::En)))
-        .or_else(|| declared(frame.beat, None))
-        .or_else(|| of_text(beat()?.heading(Lang::En)))
-        .or_else(|| of_text(beat()?.rest(Lang::En)))
+        .or_else(|| declared(frame.step, None))
+        .or_else(|| of_text(step()?.heading(Lang::En)))
+        .or_else(|| of_text(step()?.rest(Lang::En)))
         .or_else(|| filled(frame))
 }
 
 /// Returns the first non-empty queue, for scenarios without lesson steps.
 fn filled(frame: &Frame) -> Option<MessageQueue> {
     let mut queues =
-        frame.diagram.queues.iter().filter(|_| frame.scenario.program.beats.is_empty());
+        frame.diagram.queues.iter().filter(|_| frame.scenario.program.steps.is_empty());
     queues.find(|queue| queue.max > queue.min).map(|queue| queue.queue)
 }
 

@@ -90,7 +90,7 @@ pub(super) fn unregistered(
     if known.is_some_and(|version_ms| Some(version_ms) >= client.sub_version_ms(queue.topic)) {
         return None;
     }
-    let at_ms = next_beat_ms(world, client.id);
+    let at_ms = next_heartbeat_ms(world, client.id);
     if known.is_some() {
         return Some(Refusing::Outdated { broker: broker.id, at_ms });
     }
@@ -102,20 +102,20 @@ pub(super) fn unregistered(
 }
 
 /// Returns the time of a consumer's next heartbeat, if one is scheduled.
-fn next_beat_ms(world: &World, client: ClientId) -> Option<Ms> {
-    let beats = world.shared.agenda.unsorted().filter_map(|(at_ms, event)| match event {
+fn next_heartbeat_ms(world: &World, client: ClientId) -> Option<Ms> {
+    let heartbeats = world.shared.agenda.unsorted().filter_map(|(at_ms, event)| match event {
         Event::Client(of, ClientTimer::Heartbeat) => (*of == client).then_some(at_ms),
         _ => None,
     });
-    beats.min()
+    heartbeats.min()
 }
 
 /// Returns the first member, with the time, whose heartbeat removes the queue's topic from the
-/// broker's subscription table again after this consumer's heartbeat at `beat_ms`.
+/// broker's subscription table again after this consumer's heartbeat at `heartbeat_ms`.
 fn taken_again(
     world: &World,
     client: &Client,
-    (queue, beat_ms): (MessageQueue, Ms),
+    (queue, heartbeat_ms): (MessageQueue, Ms),
 ) -> Option<(ClientId, Ms)> {
     let period_ms = world.shared.model.heartbeat_broker_interval_ms.max(1);
     let unlike = |other: &&Client| {
@@ -125,9 +125,9 @@ fn taken_again(
     };
     let others = ownership::processes(world, client.group).filter_map(|p| p.classic());
     let again = others.filter(unlike).filter_map(|other| {
-        let mut at_ms = next_beat_ms(world, other.id)?;
+        let mut at_ms = next_heartbeat_ms(world, other.id)?;
         // At equal times, the older process goes first.
-        while (at_ms, other.id) < (beat_ms, client.id) {
+        while (at_ms, other.id) < (heartbeat_ms, client.id) {
             at_ms += period_ms;
         }
         Some((at_ms, other.id))

@@ -133,7 +133,7 @@ pub(super) const LESSON: Section = Section {
             "A lesson step: playback pauses at this time and shows the text.",
             "",
             "beat 3s A2 fails. Its queue is suspended for a second.",
-            |c| Some(Statement::Beat(c.ms("at")?, c.text("text")?)),
+            |c| Some(Statement::LessonStep(c.ms("at")?, c.text("text")?)),
         ),
         statement("note <text>", "A presenter note for the preceding step, question or goal.", "none", "note Let the audience vote first.", |c| {
             Some(Statement::Note(c.text("text")?))

@@ -60,7 +60,7 @@ pub(in crate::player::tests) fn undrawn_in_line(
 
 pub(super) fn undrawn_in_caption(film: &Film, stop: Stop, drawing: &Drawing) -> Vec<Violation> {
     let Stop::Step(index) = stop else { return Vec::new() };
-    undrawn(film, film.fixture.scenario.program.beats[index].text.get(Lang::En), drawing)
+    undrawn(film, film.fixture.scenario.program.steps[index].text.get(Lang::En), drawing)
 }
 
 /// Returns the nodes and the messages that a text names, and that exist but are not drawn.

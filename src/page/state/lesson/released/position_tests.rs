@@ -1,5 +1,5 @@
 //! The released lessons. Links, tracks, progress files and browser storage refer to a lesson by its
-//! id or English title, and to its beats, questions, options and hints by position. The wording may
+//! id or English title, and to its steps, questions, options and hints by position. The wording may
 //! change and items may be appended, but released positions keep their meaning.
 
 use std::path::{Path, PathBuf};
@@ -10,7 +10,7 @@ use lockstep_sim::base::hash::StableHasher;
 
 use crate::state::lesson::catalogue::{titled, LESSONS};
 
-/// One line per released version of a lesson: `id|beat times|questions|hints per goal|English
+/// One line per released version of a lesson: `id|step times|questions|hints per goal|English
 /// title`. Lines are only ever appended.
 const RELEASED: &str = include_str!("../../../../../tests/data/compat/lessons.txt");
 
@@ -67,9 +67,9 @@ pub(crate) fn append(file: &str, line: &str) {
 /// Adds the current lessons to the lists of released ones.
 fn freeze() {
     for (id, title) in LESSONS.iter().map(|lesson| (lesson.id, lesson.title.0)) {
-        let Program { beats, asks, goals, .. } = lesson(id);
+        let Program { steps, asks, goals, .. } = lesson(id);
         let columns: [Vec<String>; 3] = [
-            beats.iter().map(|beat| beat.at_ms.to_string()).collect(),
+            steps.iter().map(|step| step.at_ms.to_string()).collect(),
             asks.iter().map(question).collect(),
             goals.iter().map(|goal| goal.hints.len().to_string()).collect(),
         ];
@@ -98,10 +98,10 @@ fn step_times(id: &str, released: &str) -> String {
 }
 
 #[test]
-fn every_released_lesson_exists_and_keeps_its_beat_numbers() {
-    for [id, beats, ..] in released() {
-        let beats = step_times(id, beats);
-        assert_starts_with(id, lesson(id).beats.iter().map(|beat| beat.at_ms.to_string()), &beats);
+fn every_released_lesson_exists_and_keeps_its_step_numbers() {
+    for [id, steps, ..] in released() {
+        let steps = step_times(id, steps);
+        assert_starts_with(id, lesson(id).steps.iter().map(|step| step.at_ms.to_string()), &steps);
     }
     if env::var_os("LOCKSTEP_FREEZE").is_some() {
         freeze();
@@ -110,12 +110,12 @@ fn every_released_lesson_exists_and_keeps_its_beat_numbers() {
 
 /// A link counts steps by time, but a track's notes count `beat` statements.
 #[test]
-fn released_beats_keep_their_order_in_the_source() {
-    for [id, beats, ..] in released() {
-        let mut in_source = lesson(id).beats;
-        in_source.sort_by_key(|beat| beat.line);
-        let beats = step_times(id, beats);
-        assert_starts_with(id, in_source.iter().map(|beat| beat.at_ms.to_string()), &beats);
+fn released_steps_keep_their_order_in_the_source() {
+    for [id, steps, ..] in released() {
+        let mut in_source = lesson(id).steps;
+        in_source.sort_by_key(|step| step.line);
+        let steps = step_times(id, steps);
+        assert_starts_with(id, in_source.iter().map(|step| step.at_ms.to_string()), &steps);
     }
 }
 

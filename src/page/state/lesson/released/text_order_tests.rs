@@ -22,7 +22,7 @@ fn digests<'a>(texts: impl IntoIterator<Item = &'a Text>) -> Vec<String> {
 /// Returns the name and the digests of each of a lesson's lists.
 fn lists(program: &Program) -> Vec<(String, Vec<String>)> {
     let mut lists = vec![
-        ("steps".to_owned(), digests(program.beats.iter().map(|beat| &beat.text))),
+        ("steps".to_owned(), digests(program.steps.iter().map(|step| &step.text))),
         ("questions".to_owned(), digests(program.asks.iter().map(|ask| &ask.question))),
         ("goals".to_owned(), digests(program.goals.iter().map(|goal| &goal.text))),
     ];

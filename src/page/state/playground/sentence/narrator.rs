@@ -473,7 +473,7 @@ fn is_progress(claim: &Claim, last: Option<&LastChange<'_>>) -> bool {
 /// Returns the statement about a run that the user has not changed, or writes the invitation.
 fn before_changes(writer: &Writer<'_>, report: &mut Report) -> Option<Statement> {
     let worst = problems::worst(writer.run, &[], writer.shown);
-    let step = writer.scenario.program.beats.first();
+    let step = writer.scenario.program.steps.first();
     let is_at_step = writer.run.now_ms() == step.map_or(STARTER_READY_MS, |step| step.at_ms);
     let is_attempted = report.outlook.is_some() || report.goal == Some(GoalState::Reached);
 

@@ -13,7 +13,7 @@ fn open(number: usize) -> Page {
     let text = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
     let program = load(&text).unwrap();
     assert_eq!(program.framing.twists.len(), 1, "{id}");
-    Page { pause_ms: 3_000, ..Page::new(&text, program.beats.last().unwrap().at_ms) }
+    Page { pause_ms: 3_000, ..Page::new(&text, program.steps.last().unwrap().at_ms) }
 }
 
 #[track_caller]

@@ -32,8 +32,8 @@ fn open(random: &mut fastrand::Rng, seed: u64) -> Page {
     }
     let id = LESSONS[random.usize(..LESSONS.len())].id;
     let text = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
-    let beats = load(&text).unwrap().beats;
-    Page::new(&text, beats[random.usize(..beats.len())].at_ms)
+    let steps = load(&text).unwrap().steps;
+    Page::new(&text, steps[random.usize(..steps.len())].at_ms)
 }
 
 /// Chooses one of the controls that the playground shows.

@@ -67,24 +67,24 @@ pub(super) fn read(scenario: &Scenario) -> Draft {
 fn steps(scenario: &Scenario, paragraphs: &mut Vec<Paragraph>) -> Vec<Step> {
     let program = &scenario.program;
     let mut steps: Vec<Step> = Vec::new();
-    for beat in &program.beats {
+    for lesson_step in &program.steps {
         let previous_ms = steps.last().map(|step| step.at_ms);
-        if previous_ms == Some(beat.at_ms) {
+        if previous_ms == Some(lesson_step.at_ms) {
             continue;
         }
 
         let ask = program
             .asks
             .iter()
-            .rfind(|ask| previous_ms < Some(ask.at_ms) && ask.at_ms <= beat.at_ms);
+            .rfind(|ask| previous_ms < Some(ask.at_ms) && ask.at_ms <= lesson_step.at_ms);
         steps.push(Step {
-            at_ms: beat.at_ms,
-            caption: Prose::from(&beat.text),
-            notes: beat.notes.iter().map(Prose::from).collect(),
+            at_ms: lesson_step.at_ms,
+            caption: Prose::from(&lesson_step.text),
+            notes: lesson_step.notes.iter().map(Prose::from).collect(),
             quiz: ask.map(|ask| quiz(scenario, ask, paragraphs)),
             is_edited: false,
             proposed: None,
-            other_lines: take(paragraphs, beat.line, &["show", "callout"]),
+            other_lines: take(paragraphs, lesson_step.line, &["show", "callout"]),
         });
     }
     steps

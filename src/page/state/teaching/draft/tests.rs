@@ -46,13 +46,13 @@ fn lesson(draft: &Draft) -> Program {
 #[test]
 fn sends_a_crash_and_its_outcome_become_three_steps() {
     let program = lesson(&shop(CRASH));
-    let captions: Vec<&str> = program.beats.iter().map(|beat| &*beat.text.en).collect();
+    let captions: Vec<&str> = program.steps.iter().map(|step| &*step.text.en).collect();
 
     assert_eq!(captions.len(), 3, "{captions:?}");
     assert!(captions[0].starts_with("Shop sends A1 A2."), "{captions:?}");
     assert!(captions[1].starts_with("c1 crashes.") && captions[1].contains("lock"), "{captions:?}");
     assert!(captions[2].starts_with("c2 took over"), "{captions:?}");
-    assert_eq!(program.until_ms, program.beats[2].at_ms + 1_000);
+    assert_eq!(program.until_ms, program.steps[2].at_ms + 1_000);
     assert_eq!(program.title, Text { en: "Mine".into(), zh: None });
 }
 
@@ -61,10 +61,10 @@ fn every_ready_question_becomes_a_lesson() {
     for question in Question::all() {
         for locale in Locale::ALL {
             let (source, _) = question.scenario(Clients::Remoting).unwrap();
-            let beats = lesson(&proposed(&source, locale)).beats;
+            let steps = lesson(&proposed(&source, locale)).steps;
             let prompt = OutcomeText(locale).nothing_sent();
-            assert!(beats.iter().all(|beat| !beat.text.en.contains(&prompt)), "{}", question.id);
-            assert!(beats.is_sorted_by(|a, b| a.at_ms < b.at_ms), "{}", question.id);
+            assert!(steps.iter().all(|step| !step.text.en.contains(&prompt)), "{}", question.id);
+            assert!(steps.is_sorted_by(|a, b| a.at_ms < b.at_ms), "{}", question.id);
         }
     }
 }
@@ -89,15 +89,15 @@ fn a_new_scenario_loses_its_placeholders() {
 fn editing_a_written_lesson_keeps_all_its_content() {
     let content = |source: &str| {
         let program = load(source).unwrap();
-        let beats: Vec<_> =
-            program.beats.into_iter().map(|beat| (beat.at_ms, beat.text, beat.notes)).collect();
+        let steps: Vec<_> =
+            program.steps.into_iter().map(|step| (step.at_ms, step.text, step.notes)).collect();
         let asks: Vec<_> = program
             .asks
             .into_iter()
             .map(|ask| (ask.at_ms, ask.question, ask.choices, ask.notes))
             .collect();
         let statements = source.lines().filter(|line| line.starts_with(char::is_alphabetic));
-        (program.title, program.until_ms, beats, asks, statements.count())
+        (program.title, program.until_ms, steps, asks, statements.count())
     };
 
     for (id, text) in LESSONS {
@@ -114,7 +114,7 @@ fn a_question_is_asked_on_the_picture_of_the_step_before() {
     let program = lesson(&draft);
 
     let ask = &program.asks[0];
-    assert_eq!((&*ask.question.en, ask.at_ms), ("Who gets A2", program.beats[1].at_ms + 1));
+    assert_eq!((&*ask.question.en, ask.at_ms), ("Who gets A2", program.steps[1].at_ms + 1));
     assert!(!ask.choices[0].right && ask.choices[1].right);
 }
 
@@ -135,15 +135,15 @@ fn typed_text_stays_text() {
         draft.steps[0].quiz = quiz(&format!("{answer}?"), [&answer, "no"]);
 
         let program = lesson(&draft);
-        let beat = &program.beats[0];
-        assert_eq!([&program.title.en, &beat.text.en, &beat.notes[0].en], [text; 3]);
-        assert_eq!(beat.at_ms, draft.steps[0].at_ms, "{text}");
+        let step = &program.steps[0];
+        assert_eq!([&program.title.en, &step.text.en, &step.notes[0].en], [text; 3]);
+        assert_eq!(step.at_ms, draft.steps[0].at_ms, "{text}");
         assert_eq!(program.asks[0].question.en, format!("{answer}?"));
         assert_eq!(program.asks[0].choices[0].text.en, answer);
     }
 
     draft.steps[0].caption = prose("One\nat 2s p1 sends A2\u{2028}seed 3");
-    assert_eq!(lesson(&draft).beats[0].text.en, "One. at 2s p1 sends A2 seed 3");
+    assert_eq!(lesson(&draft).steps[0].text.en, "One. at 2s p1 sends A2 seed 3");
 }
 
 #[test]
@@ -222,13 +222,13 @@ fn a_slide_has_the_headings_and_notes_that_were_typed() {
     draft.steps[1].caption = prose("A second broker\nClients find it later.");
     draft.steps[1].notes = vec![prose("- first\n\n- second")];
 
-    let beats = lesson(&draft).beats;
-    assert_eq!(beats[0].heading(Lang::En), "Orderly vs. concurrent listeners");
+    let steps = lesson(&draft).steps;
+    assert_eq!(steps[0].heading(Lang::En), "Orderly vs. concurrent listeners");
     assert_eq!(
-        [beats[1].heading(Lang::En), beats[1].rest(Lang::En)],
+        [steps[1].heading(Lang::En), steps[1].rest(Lang::En)],
         ["A second broker", "Clients find it later."]
     );
-    assert_eq!(Vec::from_iter(beats[1].notes.iter().map(|note| &note.en)), ["- first", "- second"]);
+    assert_eq!(Vec::from_iter(steps[1].notes.iter().map(|note| &note.en)), ["- first", "- second"]);
 }
 
 #[test]
@@ -296,7 +296,7 @@ fn new_names_replace_those_of_the_shop_in_both_languages_and_in_the_captions() {
     rename(&mut draft, "label A", Locale::Zh, "退款单 7");
     rename(&mut draft, "event A1", Locale::Zh, "申请");
 
-    let caption = lesson(&draft).beats.remove(0).text.en;
+    let caption = lesson(&draft).steps.remove(0).text.en;
     assert!(caption.starts_with("退款服务发送") && caption.contains("A1"), "{caption}");
 
     let source = draft.to_source().unwrap();
@@ -314,7 +314,7 @@ fn a_name_survives_a_change_of_the_run() {
     draft.save();
 
     let longer = shop(&format!("{CRASH}at 70s p1 sends A3\n")).restored();
-    assert!(lesson(&longer).beats[0].text.en.starts_with("Refunds sends"));
+    assert!(lesson(&longer).steps[0].text.en.starts_with("Refunds sends"));
 }
 
 #[test]

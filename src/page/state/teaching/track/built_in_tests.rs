@@ -168,7 +168,7 @@ fn the_planned_time_of_each_lesson_covers_its_slides() {
             let seconds = |kind: SlideKind| {
                 let (text, other_seconds) = match kind {
                     SlideKind::Intro => (&program.framing.question, 0),
-                    SlideKind::Step(index) => (&program.beats[index].text, 5),
+                    SlideKind::Step(index) => (&program.steps[index].text, 5),
                     SlideKind::Question(index) => (&program.asks[index].question, 20),
                     SlideKind::Answer(_) | SlideKind::Outcome => return 5,
                     SlideKind::Goals => (&program.goals[0].text, 90),

@@ -161,7 +161,7 @@ impl Content {
         let exercise = !program.goals.is_empty();
         let fix = exercise && solution(&source).is_some();
         let parts = Parts {
-            steps: program.beats.len(),
+            steps: program.steps.len(),
             has_question: !program.asks.is_empty(),
             ending: Ending { exercise, fix, takeaway: !program.about.en.is_empty() },
         };
@@ -177,7 +177,7 @@ impl Content {
     pub(crate) fn parts(&self) -> Option<Parts> {
         match self {
             Self::Lesson(position) => Some(Parts {
-                steps: position.lesson.beats,
+                steps: position.lesson.steps,
                 has_question: true,
                 ending: Ending::ALL,
             }),

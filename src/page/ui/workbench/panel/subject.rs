@@ -29,7 +29,7 @@ pub(super) fn of_sentence(frame: &Frame, report: &Report) -> Option<Subject> {
 pub(super) fn of_caption(frame: &Frame, stop: Stop) -> Option<Subject> {
     let Stop::Step(step) = stop else { return None };
     let scenario = &frame.scenario;
-    let text = scenario.program.beats.get(step)?.text.get(Lang::En);
+    let text = scenario.program.steps.get(step)?.text.get(Lang::En);
     let run = frame.core.read();
     let world = run.session.world();
 

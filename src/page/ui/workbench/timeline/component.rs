@@ -203,8 +203,11 @@ fn use_rewind(frame: &Frame, view: &SharedView, again: &Callback<()>) {
     let (view, again) = (view.clone(), again.clone());
     let scenario = Rc::clone(&frame.scenario);
     use_effect_with(Rc::as_ptr(&frame.scenario), move |_| {
-        let beats = &scenario.program.beats;
-        let steps = beats.first().zip(beats.last()).map(|(first, last)| (first.at_ms, last.at_ms));
+        let lesson_steps = &scenario.program.steps;
+        let steps = lesson_steps
+            .first()
+            .zip(lesson_steps.last())
+            .map(|(first, last)| (first.at_ms, last.at_ms));
         let left = view.replace_with(|view| view.opened(steps));
         if left != *view.borrow() {
             again.emit(());

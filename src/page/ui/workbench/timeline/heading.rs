@@ -38,11 +38,11 @@ pub(super) struct Props {
 pub(super) fn Heading(Props { frame, zoom, rows, on }: &Props) -> Html {
     let locale = frame.locale;
     let text = TransportText(locale);
-    let step = frame.step;
+    let step = frame.step_size;
     let (back, forward) = match step {
         StepSize::Event => (text.back_event(), text.forward_event()),
         StepSize::Decision => (text.back_decision(), text.forward_decision()),
-        StepSize::Beat => (text.back_beat(), text.forward_beat()),
+        StepSize::LessonStep => (text.back_step(), text.forward_step()),
     };
 
     let event = event_sentence(frame);
@@ -133,11 +133,11 @@ fn Tools(props: &ToolsProps) -> Html {
     let steps = [
         (StepSize::Event, text.by_event()),
         (StepSize::Decision, text.by_decision()),
-        (StepSize::Beat, text.by_beat()),
+        (StepSize::LessonStep, text.by_step()),
     ];
     let stops = [
         (StopAt::FirstViolation, text.stop_violation()),
-        (StopAt::Beat, text.stop_beat()),
+        (StopAt::LessonStep, text.stop_step()),
         (StopAt::Bookmark, text.stop_bookmark()),
         (StopAt::Selected, text.stop_selected()),
         (StopAt::Never, text.stop_never()),

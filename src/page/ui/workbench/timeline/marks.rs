@@ -26,7 +26,7 @@ use crate::ui::workbench::timeline::text::TimelineText;
 const MAX_WORDS: usize = 40;
 
 /// Lesson steps closer than this share a mark, in pixels: one disc plus a small gap.
-const BEAT_PX: f64 = 19.0;
+const STEP_PX: f64 = 19.0;
 
 /// Overhang of the marks row to the left of the tracks, in pixels.
 pub(crate) const MARGIN_PX: f64 = 12.0;
@@ -47,7 +47,7 @@ pub(crate) struct MarkView {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum MarkLook {
     /// One or more lesson steps.
-    Beats(Beats),
+    StepMark(StepMark),
     /// A labelled tick; the label is empty if it does not fit.
     Tick(Word),
     /// A user's bookmark.
@@ -66,7 +66,7 @@ pub(crate) struct Word {
 
 /// A lesson step, or several that are too close together for separate marks.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Beats {
+pub(crate) struct StepMark {
     /// Zero-based index of the first step.
     pub first: usize,
     /// Zero-based index of the last step.
@@ -77,7 +77,7 @@ pub(crate) struct Beats {
     pub text: AttrValue,
 }
 
-impl Beats {
+impl StepMark {
     /// Returns the step to seek to on click: the next one not reached, or else the first.
     fn next(&self) -> usize {
         self.first + if self.seen > self.last - self.first { 0 } else { self.seen }
@@ -150,7 +150,7 @@ pub(super) fn layout_labelled(
 ) -> Vec<MarkView> {
     let texts = TimelineText(frame.locale);
     let (from_ms, to_ms) = view.sheet_ms();
-    let mut all = beats(frame, view, texts);
+    let mut all = steps(frame, view, texts);
     let bookmarks = frame.bookmarks.iter().filter(|at_ms| (from_ms..=to_ms).contains(at_ms));
     all.extend(bookmarks.map(|at_ms| MarkView { at_ms: *at_ms, look: MarkLook::Bookmark }));
     let mut taken: Vec<(f64, f64)> =
@@ -161,7 +161,7 @@ pub(super) fn layout_labelled(
         let room = |aside: f64| around(x + aside, px + 8.0);
         let is_free = |(from, to): (f64, f64)| taken.iter().all(|t| to <= t.0 || from >= t.1);
         // A lesson step often coincides with a fault, so try placing the label beside its disc.
-        let (least, beside) = (nudge(view.base_ms, x, px), px / 2.0 + BEAT_PX);
+        let (least, beside) = (nudge(view.base_ms, x, px), px / 2.0 + STEP_PX);
         let mut places = [least, -beside, beside]
             .into_iter()
             .filter(|aside| nudge(view.base_ms, x + aside, px) < 0.5);
@@ -199,27 +199,27 @@ pub(super) fn layout_labelled(
 }
 
 /// Returns the lesson steps on the sheet, merging those that would overlap.
-fn beats(frame: &Frame, view: &View, texts: TimelineText) -> Vec<MarkView> {
+fn steps(frame: &Frame, view: &View, texts: TimelineText) -> Vec<MarkView> {
     let (from_ms, to_ms) = view.sheet_ms();
-    let beats = &frame.scenario.program.beats;
-    let places: Vec<f64> = beats.iter().map(|beat| view.sheet_x(beat.at_ms)).collect();
+    let steps = &frame.scenario.program.steps;
+    let places: Vec<f64> = steps.iter().map(|step| view.sheet_x(step.at_ms)).collect();
     // As in the panel, hide headings that would reveal the answer to an open question.
     let hidden = |at_ms: Ms| at_ms > frame.now_ms && frame.open_ms.is_some_and(|ms| at_ms >= ms);
     let heading = |number: usize| -> String {
-        let heading = match hidden(beats[number].at_ms) {
+        let heading = match hidden(steps[number].at_ms) {
             true => PanelText(frame.locale).after_question(),
-            false => beats[number].heading(lang(frame.locale)),
+            false => steps[number].heading(lang(frame.locale)),
         };
-        texts.beat(number + 1, &heading.replace('`', ""))
+        texts.step(number + 1, &heading.replace('`', ""))
     };
     let mark = |range: Range<usize>| {
         let (first, last) = (range.start, range.end - 1);
-        let seen = range.clone().filter(|number| beats[*number].at_ms <= frame.now_ms).count();
+        let seen = range.clone().filter(|number| steps[*number].at_ms <= frame.now_ms).count();
         let text = range.map(heading).collect::<Vec<_>>().join("\n").into();
-        let at_ms = (beats[first].at_ms + beats[last].at_ms) / 2;
-        MarkView { at_ms, look: MarkLook::Beats(Beats { first, last, seen, text }) }
+        let at_ms = (steps[first].at_ms + steps[last].at_ms) / 2;
+        MarkView { at_ms, look: MarkLook::StepMark(StepMark { first, last, seen, text }) }
     };
-    let marks = clusters(&places, BEAT_PX).into_iter().map(mark);
+    let marks = clusters(&places, STEP_PX).into_iter().map(mark);
     marks.filter(|mark| (from_ms..=to_ms).contains(&mark.at_ms)).collect()
 }
 
@@ -262,7 +262,7 @@ pub(crate) fn marks(
 ) -> Html {
     html! {
         <div class="tl-marks">
-            <span key="name" class="tl-marks-name">{ texts.beats() }</span>
+            <span key="name" class="tl-marks-name">{ texts.steps() }</span>
             <button key="mark" class="tl-mark-now" aria-label={texts.bookmark_now()} title={texts.bookmark_now()}
                 aria-pressed={marked.to_string()} onclick={on.reform(|_: MouseEvent| Msg::Bookmark)}>{ icon(Icon::Flag) }</button>
             <div key="window" class="tl-marks-window" onfocusin={onfocusin.clone()}>
@@ -294,24 +294,24 @@ fn render_mark(
         }
     };
     match &mark.look {
-        MarkLook::Beats(beats) => {
-            let (on, next) = (on.clone(), beats.next());
-            let all = beats.seen > beats.last - beats.first;
-            let name = match beats.first == beats.last {
-                true => (beats.first + 1).to_string(),
-                false => format!("{}–{}", beats.first + 1, beats.last + 1),
+        MarkLook::StepMark(steps) => {
+            let (on, next) = (on.clone(), steps.next());
+            let all = steps.seen > steps.last - steps.first;
+            let name = match steps.first == steps.last {
+                true => (steps.first + 1).to_string(),
+                false => format!("{}–{}", steps.first + 1, steps.last + 1),
             };
             let class = classes!(
                 "tl-beat",
                 all.then_some("is-seen"),
-                (beats.first < beats.last).then_some("is-several")
+                (steps.first < steps.last).then_some("is-several")
             );
-            let half = HALF_PX[usize::from(beats.first < beats.last)];
+            let half = HALF_PX[usize::from(steps.first < steps.last)];
             let x = if view.base_ms > 0.0 { x } else { x.max(half - MARGIN_PX) };
             let (style, place) = (format!("left:{}px", Px(x)), format!("{} {}", Px(x), Px(half)));
             html! {
-                <button key={format!("b{}", beats.first)} {class} {style} data-mark={place} data-at={mark.at_ms.to_string()}
-                    aria-label={beats.text.clone()} title={beats.text.clone()} onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::SeekBeat(next)))}>
+                <button key={format!("b{}", steps.first)} {class} {style} data-mark={place} data-at={mark.at_ms.to_string()}
+                    aria-label={steps.text.clone()} title={steps.text.clone()} onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::SeekStep(next)))}>
                     { name }
                 </button>
             }

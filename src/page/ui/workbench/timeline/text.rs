@@ -10,22 +10,22 @@ crate::i18n::catalogue! {
         step_by = "Step by", "步长";
         by_event = "Event", "事件";
         by_decision = "Decision", "决策点";
-        by_beat = "Lesson step", "讲解步骤";
+        by_step = "Lesson step", "讲解步骤";
         speed = "Speed", "速度";
         guided = "Guided", "自动调速";
         stop_at = "Stop at", "暂停条件";
         stop_violation = "first violation", "首次违反保证";
-        stop_beat = "next lesson step", "下一个讲解步骤";
+        stop_step = "next lesson step", "下一个讲解步骤";
         stop_bookmark = "next bookmark", "下一个书签";
         stop_selected = "change to selection", "所选对象的状态变化";
         stop_never = "end of run", "不暂停";
         clock = "Virtual time", "虚拟时间";
         back_event = "Previous event", "上一个事件";
         back_decision = "Previous decision (delivery, lock change, retry)", "上一个决策点（投递、锁变更、重试）";
-        back_beat = "Previous lesson step", "上一个讲解步骤";
+        back_step = "Previous lesson step", "上一个讲解步骤";
         forward_event = "Next event", "下一个事件";
         forward_decision = "Next decision (delivery, lock change, retry)", "下一个决策点（投递、锁变更、重试）";
-        forward_beat = "Next lesson step", "下一个讲解步骤";
+        forward_step = "Next lesson step", "下一个讲解步骤";
     }
     with {
         event(number: &str) = "event {number}", "事件 {number}";
@@ -38,7 +38,7 @@ crate::i18n::catalogue! {
     TimelineText;
     plain {
         label = "Timeline", "时间线";
-        beats = "Steps", "步骤";
+        steps = "Steps", "步骤";
         zoom = "Zoom", "缩放";
         zoom_in = "Zoom in", "放大";
         zoom_out = "Zoom out", "缩小";
@@ -56,7 +56,7 @@ crate::i18n::catalogue! {
     with {
         lag(count: &str) = "lag {count}", "堆积 {count}";
         value(clock: &str, event: &str) = "{clock}, event {event}", "{clock}，事件 {event}";
-        beat(number: usize, text: &str) = "Step {number}: {text}", "第 {number} 步：{text}";
+        step(number: usize, text: &str) = "Step {number}: {text}", "第 {number} 步：{text}";
         due(msg: &str) = "{msg} due", "{msg} 到期";
         due_more(msg: &str, more: usize) = "{msg} and {more} more due", "{msg} 及另外 {more} 条到期";
         lock_of(client: &str) = "waiting for {client}'s lock", "等待 {client} 释放锁";
