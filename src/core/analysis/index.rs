@@ -124,9 +124,9 @@ impl Newest<'_> {
 impl FactIndex {
     /// Builds an index of these facts.
     pub fn of(facts: &[FactRecord]) -> Self {
-        let mut ledger = Self::default();
-        ledger.update(facts, 0);
-        ledger
+        let mut fact_index = Self::default();
+        fact_index.update(facts, 0);
+        fact_index
     }
 
     /// Indexes the facts added since the last call. A different `generation` rebuilds the index.
@@ -315,14 +315,14 @@ mod tests {
     #[test]
     fn facts_are_looked_up_by_entity_and_prefix_length() {
         let facts = [stored(0, 0), stored(1, 0), stored(0, 1), stored(0, 0)];
-        let mut ledger = FactIndex::of(&facts[..2]);
-        ledger.update(&facts, 0);
-        assert_eq!(ledger.message(MsgId(0), 4), [0, 2, 3]);
-        assert_eq!(ledger.message(MsgId(0), 3), [0, 2]);
-        assert_eq!(ledger.newest_of(MsgId(0), 4).collect::<Vec<_>>(), [3, 2, 0]);
-        assert_eq!(ledger.places_of(MsgId(0), 4).collect::<Vec<_>>(), [3, 2, 0]);
-        assert_eq!(ledger.message(MsgId(7), 4), []);
-        ledger.update(&facts[..1], 1);
-        assert_eq!(ledger.message(MsgId(0), 4), [0], "another generation starts anew");
+        let mut fact_index = FactIndex::of(&facts[..2]);
+        fact_index.update(&facts, 0);
+        assert_eq!(fact_index.message(MsgId(0), 4), [0, 2, 3]);
+        assert_eq!(fact_index.message(MsgId(0), 3), [0, 2]);
+        assert_eq!(fact_index.newest_of(MsgId(0), 4).collect::<Vec<_>>(), [3, 2, 0]);
+        assert_eq!(fact_index.places_of(MsgId(0), 4).collect::<Vec<_>>(), [3, 2, 0]);
+        assert_eq!(fact_index.message(MsgId(7), 4), []);
+        fact_index.update(&facts[..1], 1);
+        assert_eq!(fact_index.message(MsgId(0), 4), [0], "another generation starts anew");
     }
 }

@@ -154,11 +154,11 @@ fn best_of<T>(
 fn explained(now_ms: &dyn Fn() -> f64) -> f64 {
     const EVERY: u32 = 64;
     let mut session = load(100_000);
-    let mut ledger = FactIndex::default();
+    let mut fact_index = FactIndex::default();
     let begin = now_ms();
     while session.next_event_at().is_some_and(|at_ms| at_ms <= 20_000) && session.step() {
         if session.event().is_multiple_of(EVERY) {
-            ledger.update(session.facts(), session.generation());
+            fact_index.update(session.facts(), session.generation());
         }
     }
     f64::from(session.event()) / (now_ms() - begin) * 1e3
@@ -168,8 +168,8 @@ fn explained(now_ms: &dyn Fn() -> f64) -> f64 {
 fn reasons(now_ms: &dyn Fn() -> f64) -> f64 {
     let mut session = load(20_000);
     session.run_until(2_000);
-    let ledger = FactIndex::of(session.facts());
-    let run = Run::of(&session, &ledger);
+    let fact_index = FactIndex::of(session.facts());
+    let run = Run::of(&session, &fact_index);
     let begin = now_ms();
     let over = waiting(&run).filter(|(msg, group)| reason(&run, *msg, *group).is_over()).count();
     let asked = session.world().shared.messages.len();

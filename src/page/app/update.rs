@@ -298,8 +298,8 @@ impl Root {
         let shown = GroupId(self.state.group as u16);
         let core = self.play.data();
         let subject = question::about(program, ask, &core.session, shown);
-        let ledger = core.ledger();
-        (subject, question::tells(&Run::of(&core.session, &ledger), subject, shown))
+        let fact_index = core.fact_index();
+        (subject, question::tells(&Run::of(&core.session, &fact_index), subject, shown))
     }
 
     /// Parses and opens a scenario. If it is invalid, returns false and keeps the current run; the

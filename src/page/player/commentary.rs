@@ -70,7 +70,7 @@ impl Player {
         work: impl FnOnce(&Present<'_>) -> T,
     ) -> T {
         let core = self.complete_data();
-        let index = core.ledger();
+        let index = core.fact_index();
 
         // A link or an earlier version may name a consumer group that the run lacks.
         let last_group = core.session.world().shared.names.groups.len().saturating_sub(1);
@@ -91,7 +91,7 @@ impl Player {
         self.owner(Side::Second).write().feed(usize::MAX);
 
         let run = self.owner(Side::Second).read();
-        let index = run.ledger();
+        let index = run.fact_index();
         Some(Counters::of(&Observed::new(&run.session, &index, &run.processed, self.now())))
     }
 

@@ -38,7 +38,7 @@ pub(crate) struct RunData {
     /// Time of the playback clock, in ms; at or after the current event. A rendered frame may be
     /// older.
     pub now_ms: Cell<Ms>,
-    ledger: RefCell<FactIndex>,
+    fact_index: RefCell<FactIndex>,
     /// The generation and number of the facts in the timeline and the history.
     fed: (u32, usize),
     /// The same for the fact index, which a component may have brought further.
@@ -54,14 +54,14 @@ pub(crate) struct RunData {
 
 impl RunData {
     /// Returns the fact index for explanations, with all recorded facts.
-    pub(crate) fn ledger(&self) -> Ref<'_, FactIndex> {
+    pub(crate) fn fact_index(&self) -> Ref<'_, FactIndex> {
         self.index(self.session.recorded_facts().len());
-        self.ledger.borrow()
+        self.fact_index.borrow()
     }
 
     /// Returns the fact index without extending it. During a seek, it lacks the latest facts.
     pub(crate) fn fed_index(&self) -> Ref<'_, FactIndex> {
-        self.ledger.borrow()
+        self.fact_index.borrow()
     }
 
     /// Extends the fact index to the first `count` facts.
@@ -69,7 +69,7 @@ impl RunData {
         let (generation, indexed) = self.indexed.get();
         if generation != self.generation || indexed < count {
             let facts = &self.session.recorded_facts()[..count];
-            self.ledger.borrow_mut().update(facts, self.generation);
+            self.fact_index.borrow_mut().update(facts, self.generation);
             self.indexed.set((self.generation, count));
         }
     }
@@ -99,7 +99,7 @@ impl RunData {
     pub(crate) fn replace(&mut self, session: Session) -> Replay {
         let replaced = Replay {
             session: std::mem::replace(&mut self.session, session),
-            index: self.ledger.take(),
+            index: self.fact_index.take(),
             generation: self.generation,
             processed: std::mem::take(&mut self.processed),
         };
@@ -191,7 +191,7 @@ impl RunData {
     pub(crate) fn follow(&mut self, pace: Pace) -> bool {
         let mut trail = std::mem::take(&mut self.trail);
         let was_travelling = trail.travel().is_some();
-        trail.follow(&self.session, || self.ledger(), pace);
+        trail.follow(&self.session, || self.fact_index(), pace);
         self.trail = trail;
         was_travelling != self.trail.travel().is_some()
     }
@@ -220,7 +220,12 @@ impl RunData {
         }
         let shown_ms = self.diagram_ms().unwrap_or(now_ms);
         let planned = self.playhead.as_ref().map_or(&[][..], |playhead| &playhead.passage.motions);
-        self.recent.follow(&Run::of(&self.session, &self.ledger.borrow()), event, shown_ms, planned)
+        self.recent.follow(
+            &Run::of(&self.session, &self.fact_index.borrow()),
+            event,
+            shown_ms,
+            planned,
+        )
     }
 
     /// Ends any animation, so that the diagram shows the session's present.
@@ -274,7 +279,7 @@ impl RunOwner {
             activity: Activity::default(),
             generation: 0,
             now_ms: Cell::default(),
-            ledger: RefCell::default(),
+            fact_index: RefCell::default(),
             fed: (0, 0),
             indexed: Cell::default(),
             trail: Trail::default(),

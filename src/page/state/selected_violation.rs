@@ -19,7 +19,7 @@ pub(crate) struct SelectedViolation {
 impl SelectedViolation {
     /// Builds the report. The session must be positioned at the violation.
     pub(crate) fn of(core: &RunData, breach: &Breach) -> Option<Self> {
-        let story = violation_report(&core.session, &core.ledger(), breach)?;
+        let story = violation_report(&core.session, &core.fact_index(), breach)?;
         Some(Self { story, world: core.session.world().clone() })
     }
 

@@ -198,7 +198,7 @@ impl CandidateBuilder<'_, '_> {
 /// If a message's last call failed because its consumer accepts only another key, returns the
 /// change that removes this restriction.
 pub(crate) fn other_key(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Change> {
-    let newest = run.ledger.newest_of(msg, run.facts.len());
+    let newest = run.fact_index.newest_of(msg, run.facts.len());
     let mut calls = newest.filter_map(|index| match run.facts.get(index as usize)?.fact {
         Fact::HandlingEnded { client, outcome, .. } => Some((client, outcome)),
         _ => None,

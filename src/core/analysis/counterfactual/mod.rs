@@ -135,7 +135,7 @@ pub(crate) fn of(
 /// Whether a message was ever stored in a queue of its own topic.
 fn was_stored(run: &Run<'_>, msg: MsgId) -> bool {
     let topic = run.world.shared.message(msg).topic;
-    run.ledger.places_of(msg, run.facts.len()).any(|index| {
+    run.fact_index.places_of(msg, run.facts.len()).any(|index| {
         run.facts.get(index as usize).is_some_and(
             |r| matches!(r.fact, Fact::MessageStored { queue, .. } if queue.topic == topic),
         )

@@ -46,7 +46,7 @@ impl CandidateBuilder<'_, '_> {
 
     /// Returns the time at which a message's send failed.
     fn failed_ms(&self, msg: MsgId) -> Ms {
-        let failed = self.run.ledger.newest_of(msg, self.run.facts.len()).find_map(|index| {
+        let failed = self.run.fact_index.newest_of(msg, self.run.facts.len()).find_map(|index| {
             let record = self.run.facts.get(index as usize)?;
             matches!(record.fact, Fact::SendFailed { .. }).then_some(record.at_ms)
         });

@@ -89,7 +89,7 @@ fn first_in_queue(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option<
 pub fn issue_for(session: &Session, run: &Run<'_>, explanation: &Explanation) -> Option<Finding> {
     let subject = Subject::of(run, explanation)?;
     let now_ms = run.world.now_ms();
-    let measurement = Measurement::of(session, run.ledger, now_ms);
+    let measurement = Measurement::of(session, run.fact_index, now_ms);
     let observer = &measurement.observer;
     let is_own = |bucket: &Bucket<'_>| {
         bucket.occurrences.iter().any(|one| subject.is_affected_by(observer, one))

@@ -92,7 +92,8 @@ impl Passage {
         // A message that a tag filter has passed over waits only for the commit of its offset.
         let is_filtered = |one: &Self| {
             let run = &observer.run;
-            let mut reads = run.ledger.newest_in(Category::Filtered(one.queue), run.facts.len());
+            let mut reads =
+                run.fact_index.newest_in(Category::Filtered(one.queue), run.facts.len());
             reads.next().is_some_and(|fact| fact > one.stored)
         };
 

@@ -242,7 +242,7 @@ impl<'a> Observer<'a> {
         let mut common =
             History { msg, group: None, facts: Vec::new(), calls: Vec::new(), running: Vec::new() };
         let mut groups: BTreeMap<GroupId, History> = BTreeMap::new();
-        for index in self.run.ledger.message(msg, self.run.facts.len()) {
+        for index in self.run.fact_index.message(msg, self.run.facts.len()) {
             let fact = self.fact(index);
             if let Some(group) = self.group_in(&fact) {
                 let new = || History { group: Some(group), ..common.clone() };

@@ -29,7 +29,7 @@ impl Observer<'_> {
         let run = &self.run;
         let period = |fault: Fault| {
             let command = *fault.commands.first()?;
-            let fact = run.ledger.command(command, run.facts.len())?;
+            let fact = run.fact_index.command(command, run.facts.len())?;
             let until_ms = fault.until_ms.unwrap_or(self.until_ms);
             Some((Period { fact, from_ms: fault.from_ms, until_ms }, command))
         };

@@ -173,7 +173,7 @@ const MAX_LOOKAHEAD: u32 = 200;
 /// Returns the first attempt after `attempts` that succeeds under the current listener rules.
 pub(crate) fn succeeds_at(run: &Run<'_>, msg: MsgId, group: GroupId, attempts: u32) -> Option<u32> {
     let of = |client: ClientId| run.world.clients.get(client.index()).map(Process::group);
-    let list = run.ledger.newest_of(msg, run.facts.len());
+    let list = run.fact_index.newest_of(msg, run.facts.len());
     let mut calls = list.filter_map(|i| match run.facts.get(i as usize)?.fact {
         Fact::HandlingStarted { client, .. } | Fact::Pop(PopFact::Received { client, .. }) => {
             Some(client).filter(|client| of(*client) == Some(group))

@@ -163,7 +163,7 @@ pub(crate) fn differ_at(run: &Run<'_>, group: GroupId, count: usize) -> bool {
     let members = run.world.clients.iter().filter(|p| p.group() == group);
     let started = |client: ClientId| {
         let count = count.min(run.facts.len());
-        run.ledger.newest_in(Category::ConsumerStart(client), count).next().is_some()
+        run.fact_index.newest_in(Category::ConsumerStart(client), count).next().is_some()
     };
     let started = members.map(Process::id).filter(|client| started(*client));
     let all: Vec<_> = started.map(|client| subscriptions_at(run, client, count)).collect();

@@ -56,7 +56,7 @@ pub(crate) fn not_taken(run: &Run<'_>, msg: MsgId, group: GroupId, reason: Reaso
 
 /// Whether the proxy tried to dead-letter a message on its last receive.
 fn dies(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
-    let mut newest = run.ledger.newest_of(msg, run.facts.len());
+    let mut newest = run.fact_index.newest_of(msg, run.facts.len());
     let last = newest.find_map(|index| match run.facts.get(index as usize)?.fact {
         Fact::Pop(PopFact::DeadOnReceive { group: of, .. }) if of == group => Some(true),
         Fact::Pop(PopFact::Popped { group: of, .. }) if of == group => Some(false),
@@ -80,7 +80,7 @@ fn was_rescheduled(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
 
 /// Whether a message's latest call failed and its send-back failed too.
 fn came_back(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
-    let mut newest = run.ledger.newest_of(msg, run.facts.len());
+    let mut newest = run.fact_index.newest_of(msg, run.facts.len());
     let last = newest.find_map(|index| match run.facts.get(index as usize)?.fact {
         Fact::SendBackFailed { client, .. } => Some((client, true)),
         Fact::HandlingEnded { client, .. } => Some((client, false)),

@@ -43,7 +43,7 @@ pub(crate) fn faults(run: &Run<'_>) -> Vec<Fault> {
 
 /// Returns the faults whose start command satisfies `is_wanted`, in start order.
 fn matching(run: &Run<'_>, is_wanted: impl Fn(&Command) -> bool) -> Vec<Fault> {
-    let all = run.ledger.applied(run.journal, &CommandKey::Faults, run.facts.len());
+    let all = run.fact_index.applied(run.journal, &CommandKey::Faults, run.facts.len());
     let command = |index: u32| &run.journal[index as usize].1;
     let at_ms = |fact: u32| run.facts[fact as usize].at_ms;
     let faults = all.iter().enumerate().filter_map(|(position, &(fact, index))| {
@@ -195,7 +195,7 @@ pub(crate) fn send_path_of(run: &Run<'_>, msg: MsgId) -> Vec<Party> {
     let mut way = vec![Party::Producer(producer)];
     let sender = run.world.producers.get(producer.index());
     way.extend(sender.and_then(|p| p.speaks_to(shared)).map(Party::Proxy));
-    let sent = run.ledger.newest_of(msg, run.facts.len()).filter_map(|i| {
+    let sent = run.fact_index.newest_of(msg, run.facts.len()).filter_map(|i| {
         match run.facts.get(i as usize)?.fact {
             Fact::SendStarted { queue, .. } | Fact::Pop(PopFact::EndpointChosen { queue, .. }) => {
                 Some(Party::Broker(queue.broker))
@@ -224,7 +224,7 @@ pub(crate) fn on_send_path(run: &Run<'_>, msg: MsgId, until_ms: Ms) -> Vec<Fault
 /// time.
 pub(crate) fn full_for(run: &Run<'_>, msg: MsgId, fact: u32) -> Option<BrokerId> {
     let at_ms = run.facts.get(fact as usize)?.at_ms;
-    let before = run.ledger.newest_of(msg, fact as usize);
+    let before = run.fact_index.newest_of(msg, fact as usize);
     let mut sent = before.filter_map(|i| match run.facts.get(i as usize)?.fact {
         Fact::SendStarted { queue, .. } => Some(queue.broker),
         _ => None,

@@ -116,7 +116,7 @@ pub(crate) fn is_acknowledged(
 
 /// Whether a group member has ever acknowledged the copy at an offset.
 fn was_acknowledged(run: &Run<'_>, msg: MsgId, group: GroupId, copy: (MessageQueue, i64)) -> bool {
-    let history = run.ledger.newest_of(msg, run.facts.len());
+    let history = run.fact_index.newest_of(msg, run.facts.len());
     history.filter_map(|index| run.facts.get(index as usize)).any(|record| {
         matches!(record.fact, Fact::MessageAcknowledged { client, queue, offset, .. }
             if (queue, i64::from(offset)) == copy && run.world.clients[client.index()].group() == group)
@@ -132,7 +132,7 @@ fn is_lost(run: &Run<'_>, msg: MsgId, (queue, offset): (MessageQueue, i64)) -> b
     if broker.store.at(queue, offset).is_some_and(|record| record.msg == msg) {
         return false;
     }
-    let mut history = run.ledger.newest_of(msg, run.facts.len());
+    let mut history = run.fact_index.newest_of(msg, run.facts.len());
     let of_copy = history.find_map(|index| match run.facts.get(index as usize)?.fact {
         Fact::MessageLost { queue: q, offset: o, .. } if q == queue && i64::from(o) == offset => {
             Some(true)
@@ -151,7 +151,7 @@ fn was_handled(run: &Run<'_>, msg: MsgId, group: GroupId, copy: (MessageQueue, i
     let of_group = |client: lockstep_sim::base::ids::ClientId| {
         run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
     };
-    let history = run.ledger.newest_of(msg, run.facts.len());
+    let history = run.fact_index.newest_of(msg, run.facts.len());
     let mut facts = history.filter_map(|index| run.facts.get(index as usize)).map(|r| r.fact);
     let last = facts.find_map(|fact| match fact {
         Fact::HandlingStarted { client, .. } if of_group(client) => Some(false),
@@ -187,7 +187,7 @@ pub(crate) fn last_touch<'a>(
     };
     // Facts before this copy was stored concern an earlier copy.
     let is_birth = |record: &FactRecord| matches!(record.fact, Fact::MessageStored { queue: q, offset: o, .. } if q == queue && o == at);
-    let history = run.ledger.newest_of(msg, run.facts.len());
+    let history = run.fact_index.newest_of(msg, run.facts.len());
     let mut since = history.map_while(|index| {
         let record = run.facts.get(index as usize)?;
         (!is_birth(record)).then_some((index, record))
@@ -216,7 +216,7 @@ pub(crate) fn last_touch<'a>(
 
 /// Whether a consumer group restarted reading a queue at or below `offset` after fact `since`.
 fn went_back(run: &Run<'_>, group: GroupId, queue: MessageQueue, offset: i64, since: u32) -> bool {
-    let history = run.ledger.newest_in(Category::Position(queue), run.facts.len());
+    let history = run.fact_index.newest_in(Category::Position(queue), run.facts.len());
     let mut after = history.take_while(|index| *index > since);
     let fact = |index: u32| run.facts.get(index as usize).map(|r| (index, r.fact));
     after.by_ref().filter_map(fact).any(|(index, fact)| match fact {
@@ -255,7 +255,7 @@ fn forgotten(
 
 /// Whether a broker crashed or lost power after a fact.
 fn crashed_since(run: &Run<'_>, broker: BrokerId, fact: u32) -> bool {
-    let last = run.ledger.newest_in(Category::Crash(broker), run.facts.len()).next();
+    let last = run.fact_index.newest_in(Category::Crash(broker), run.facts.len()).next();
     last.is_some_and(|crash| crash >= fact)
 }
 
@@ -277,7 +277,7 @@ pub(crate) fn is_acknowledged_before_crash(
 /// Returns the reason if the attempt that ended at fact `end` failed, and nobody kept the message for a
 /// retry.
 fn stored_nowhere(run: &Run<'_>, msg: MsgId, group: GroupId, end: u32) -> Option<Reason> {
-    let before = run.ledger.newest_of(msg, run.facts.len()).filter(|index| *index < end);
+    let before = run.fact_index.newest_of(msg, run.facts.len()).filter(|index| *index < end);
     let mut facts = before.filter_map(|index| run.facts.get(index as usize)).map(|r| r.fact);
     let of_group = |client: lockstep_sim::base::ids::ClientId| {
         run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
@@ -298,7 +298,7 @@ fn stored_nowhere(run: &Run<'_>, msg: MsgId, group: GroupId, end: u32) -> Option
 
 /// Returns the cause of the latest loss of a copy of a message.
 pub(crate) fn loss_of(run: &Run<'_>, msg: MsgId) -> Loss {
-    let mut history = run.ledger.newest_of(msg, run.facts.len());
+    let mut history = run.fact_index.newest_of(msg, run.facts.len());
     let loss = history.find_map(|index| match run.facts[index as usize].fact {
         Fact::MessageLost { loss, .. } => Some(loss),
         _ => None,

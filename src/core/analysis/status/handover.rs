@@ -114,7 +114,7 @@ pub(crate) fn discarded_call(run: &Run<'_>, client: &Client, call: &Call) -> Rea
 /// dropped it.
 pub(crate) fn last(run: &Run<'_>, client: ClientId, queue: MessageQueue) -> Option<PendingRelease> {
     let mut postponed = None;
-    let mut newest = run.ledger.newest_of_client(client, run.facts.len());
+    let mut newest = run.fact_index.newest_of_client(client, run.facts.len());
     let dropped = newest.find_map(|index| match run.facts.get(index as usize)?.fact {
         Fact::ReleasePostponed { queue: of, .. } if of == queue => {
             postponed = postponed.or(Some(index));
@@ -127,7 +127,7 @@ pub(crate) fn last(run: &Run<'_>, client: ClientId, queue: MessageQueue) -> Opti
     let by_round =
         matches!(reason, DropReason::Reallocated | DropReason::PullIdle | DropReason::Unrouted);
     let before = postponed.unwrap_or(dropped) as usize;
-    let call = run.ledger.calls_of(client, before).iter().rev().copied().find(|fact| {
+    let call = run.fact_index.calls_of(client, before).iter().rev().copied().find(|fact| {
         matches!(run.facts[*fact as usize].fact, Fact::HandlingStarted { queue: of, .. } if of == queue)
     });
     by_round.then_some(PendingRelease { call, postponed })
@@ -142,7 +142,7 @@ pub(crate) fn lost_unlock(
     count: usize,
 ) -> Option<u32> {
     let fact = |index: &u32| run.facts[*index as usize].fact;
-    let last = run.ledger.newest_of_queue(queue, count).find(|index| match fact(index) {
+    let last = run.fact_index.newest_of_queue(queue, count).find(|index| match fact(index) {
         Fact::QueueAdded { client, .. }
         | Fact::QueueDropped { client, .. }
         | Fact::QueueRemoved { client, .. }
@@ -158,7 +158,7 @@ pub(crate) fn lost_unlock(
     };
     let from_ms = run.facts[last as usize].at_ms - wait_ms;
     let packet = Fact::PacketLost { from: Party::Client(owner), to: Party::Broker(queue.broker) };
-    let since = run.ledger.newest_of_client(owner, count);
+    let since = run.fact_index.newest_of_client(owner, count);
     let since = since.take_while(|index| run.facts[*index as usize].at_ms >= from_ms);
     since.filter(|index| fact(index) == packet).last()
 }

@@ -167,7 +167,7 @@ fn belongs(run: &Run<'_>, msg: MsgId, group: Option<GroupId>, topic: TopicId) ->
 pub(crate) fn place(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> CopyLocation {
     let mut put_aside = false;
     let mut newest = None;
-    for index in run.ledger.places_of(msg, run.facts.len()) {
+    for index in run.fact_index.places_of(msg, run.facts.len()) {
         match run.facts[index as usize].fact {
             Fact::DeadLettered { group: of, .. } if newest.is_none() && Some(of) == group => {
                 return CopyLocation::Dead;

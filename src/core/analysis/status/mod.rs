@@ -78,19 +78,19 @@ pub struct Run<'a> {
     /// The model constants at the start of the run.
     pub model: &'a Model,
     /// Index of the facts by entity. It may also cover facts after the current event.
-    pub ledger: &'a FactIndex,
+    pub fact_index: &'a FactIndex,
 }
 
 impl<'a> Run<'a> {
-    /// Creates a view of a session at its current event. `ledger` must be up to date with the
+    /// Creates a view of a session at its current event. `fact_index` must be up to date with the
     /// session's facts.
-    pub fn of(session: &'a Session, ledger: &'a FactIndex) -> Self {
+    pub fn of(session: &'a Session, fact_index: &'a FactIndex) -> Self {
         Self {
             world: session.world(),
             facts: session.facts(),
             journal: session.journal(),
             model: session.model(),
-            ledger,
+            fact_index,
         }
     }
 
@@ -100,7 +100,7 @@ impl<'a> Run<'a> {
         key: &CommandKey,
     ) -> impl DoubleEndedIterator<Item = (u32, &'a Command)> + use<'a> {
         let journal = self.journal;
-        let all = self.ledger.applied(journal, key, self.facts.len()).iter();
+        let all = self.fact_index.applied(journal, key, self.facts.len()).iter();
         all.filter_map(|(fact, index)| Some((*fact, &journal.get(*index as usize)?.1)))
     }
 

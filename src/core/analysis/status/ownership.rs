@@ -57,7 +57,7 @@ pub(crate) fn last_gone(run: &Run<'_>, group: GroupId) -> Option<(ClientId, Stop
             Some(Fact::ConsumerStopped { client: of, .. }) => of == client,
             _ => false,
         };
-        run.ledger.newest_of_client(client, run.facts.len()).find(is_end)
+        run.fact_index.newest_of_client(client, run.facts.len()).find(is_end)
     };
     ended.max_by_key(|(client, _)| (went(*client), *client))
 }

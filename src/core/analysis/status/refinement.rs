@@ -112,7 +112,7 @@ pub(super) fn history<'a>(
     msg: MsgId,
 ) -> impl Iterator<Item = (u32, &'a FactRecord)> + Clone + use<'a> {
     let facts = run.facts;
-    run.ledger.newest_of(msg, facts.len()).map(move |index| (index, &facts[index as usize]))
+    run.fact_index.newest_of(msg, facts.len()).map(move |index| (index, &facts[index as usize]))
 }
 
 /// Returns the state of the consumer for which a message waits, where the reason hides it.
@@ -248,7 +248,7 @@ fn retry_not_reset(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refined>
         Fact::MessageStored { queue, offset, .. } if queue.topic == topic => Some((queue, offset)),
         _ => None,
     })?;
-    let mut positions = run.ledger.newest_in(Category::Position(queue), run.facts.len());
+    let mut positions = run.fact_index.newest_in(Category::Position(queue), run.facts.len());
     let reset = positions.find(|index| {
         matches!(run.facts[*index as usize].fact, Fact::OffsetReset { group: of, offset: to, .. }
             if of == group && to > offset && !resets::is_lost(run, *index))
@@ -316,7 +316,7 @@ fn decided_older_copy(
 ) -> Option<Refinement> {
     let broker = run.world.brokers.get(transactions::half_at(run, msg)?.index())?;
     // A crash reopens a half message whose decision was not on disk.
-    let crash = run.ledger.newest_in(Category::Crash(broker.id), run.facts.len()).next();
+    let crash = run.fact_index.newest_in(Category::Crash(broker.id), run.facts.len()).next();
     let was_checked = history(run, msg)
         .any(|(index, r)| index < decided && matches!(r.fact, Fact::TransactionChecked { .. }));
     let is_discarded = history(run, msg)

@@ -49,7 +49,7 @@ pub(crate) fn awaited(run: &Run<'_>, group: GroupId, queue: MessageQueue) -> Opt
     }
     let (client, entry) = ownership::holder(run.world, group, queue)?;
     let until_ms = client.reset_until_ms(run.world.now_ms(), queue).filter(|_| entry.dropped)?;
-    let history = run.ledger.newest_in(Category::Position(queue), run.facts.len());
+    let history = run.fact_index.newest_in(Category::Position(queue), run.facts.len());
     let mut facts = history.filter_map(|index| run.facts.get(index as usize));
     let offset = facts.find_map(|record| match record.fact {
         Fact::OffsetReset { group: of, offset, how: ResetHow::Clients, .. } if of == group => {
@@ -81,7 +81,7 @@ pub(crate) fn is_lost(run: &Run<'_>, index: u32) -> bool {
 
 /// Returns the first fact in `index + 1..count` that ended a process.
 fn ended(run: &Run<'_>, client: ClientId, index: u32, count: usize) -> Option<u32> {
-    let after = run.ledger.newest_of_client(client, count).take_while(|i| *i > index);
+    let after = run.fact_index.newest_of_client(client, count).take_while(|i| *i > index);
     let ends =
         |fact: &Fact| matches!(fact, Fact::ConsumerStopped { how, .. } if *how != StopKind::Hang);
     after.filter(|i| run.facts.get(*i as usize).is_some_and(|r| ends(&r.fact))).last()
@@ -89,13 +89,13 @@ fn ended(run: &Run<'_>, client: ClientId, index: u32, count: usize) -> Option<u3
 
 /// Whether a notified consumer removed the queue after its pause, which commits the offset.
 fn is_written(run: &Run<'_>, index: u32, group: GroupId, queue: MessageQueue) -> bool {
-    let after = run.ledger.newest_of_queue(queue, run.facts.len()).take_while(|i| *i > index);
+    let after = run.fact_index.newest_of_queue(queue, run.facts.len()).take_while(|i| *i > index);
     let mut removed = after.filter_map(|i| match run.facts.get(i as usize)?.fact {
         Fact::QueueRemoved { client, .. } if of_group(run, client, group) => Some((i, client)),
         _ => None,
     });
     removed.any(|(at, client)| {
-        let heard = run.ledger.newest_of_client(client, at as usize).take_while(|i| *i > index);
+        let heard = run.fact_index.newest_of_client(client, at as usize).take_while(|i| *i > index);
         let at_ms = run.facts[at as usize].at_ms;
         heard.filter_map(|i| run.facts.get(i as usize)).any(|r| {
             matches!(r.fact, Fact::ResetReceived { topic, until_ms, .. }
@@ -106,7 +106,7 @@ fn is_written(run: &Run<'_>, index: u32, group: GroupId, queue: MessageQueue) ->
 
 /// Returns the queue's owner at the time of the reset.
 fn owner(run: &Run<'_>, index: u32, group: GroupId, queue: MessageQueue) -> Option<ClientId> {
-    let before = run.ledger.newest_of_queue(queue, index as usize);
+    let before = run.fact_index.newest_of_queue(queue, index as usize);
     for i in before {
         match run.facts.get(i as usize)?.fact {
             Fact::QueueAdded { client, .. } if of_group(run, client, group) => {

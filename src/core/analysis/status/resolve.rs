@@ -309,7 +309,7 @@ fn message_labels(run: &Run<'_>) -> Vec<String> {
 /// The session's position is restored.
 pub fn resolve_later_subject(
     session: &mut Session,
-    ledger: &FactIndex,
+    fact_index: &FactIndex,
     words: &[&str],
     group: Option<&str>,
 ) -> Option<ResolveError> {
@@ -317,7 +317,7 @@ pub fn resolve_later_subject(
     let (mut without, mut with) = (present, session.recorded_events());
     let mut is_named = |event: u32| {
         session.seek_event(event);
-        let found = resolve_subject(&Run::of(session, ledger), words, group).is_ok();
+        let found = resolve_subject(&Run::of(session, fact_index), words, group).is_ok();
         (found, session.world().now_ms())
     };
     let (found, mut at_ms) = is_named(with);

@@ -18,15 +18,15 @@ pub(crate) fn suspended_by(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<
         _ => None,
     };
     match message::lies_in(run, msg, group) {
-        Some(queue) => run.ledger.newest_of_queue(queue, run.facts.len()).find_map(suspends),
-        None => run.ledger.newest_of(msg, run.facts.len()).find_map(suspends),
+        Some(queue) => run.fact_index.newest_of_queue(queue, run.facts.len()).find_map(suspends),
+        None => run.fact_index.newest_of(msg, run.facts.len()).find_map(suspends),
     }
 }
 
 /// Returns the message whose rollback suspended the queue of `msg`.
 pub(crate) fn rolled_back_by(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<MsgId> {
     let (by, suspended) = suspended_by(run, msg, group)?;
-    let ended = run.ledger.newest_of(by, suspended as usize).find_map(|index| {
+    let ended = run.fact_index.newest_of(by, suspended as usize).find_map(|index| {
         match run.facts.get(index as usize)?.fact {
             Fact::HandlingEnded { outcome, .. } => Some(outcome),
             _ => None,

@@ -23,7 +23,7 @@ pub(crate) fn nowhere(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reas
             false => Reason::BrokerDown { broker: broker.id, due_ms: None },
         };
     }
-    for index in run.ledger.newest_of(msg, run.facts.len()) {
+    for index in run.fact_index.newest_of(msg, run.facts.len()) {
         match run.facts[index as usize].fact {
             Fact::TransactionGivenUp { .. } => {
                 let undone = transactions::ineffective_decision(run, msg)

@@ -23,7 +23,7 @@ pub(crate) fn passed_by(
     // Facts from before this record was stored concern an earlier record at the same offset.
     let since = |index: u32| stored.is_none_or(|stored| index > stored);
     let filtered = filtered_by(run, msg, group, (queue, offset));
-    let positions = run.ledger.newest_in(Category::Position(queue), run.facts.len());
+    let positions = run.fact_index.newest_in(Category::Position(queue), run.facts.len());
     for index in positions.take_while(|index| Some(*index) > filtered) {
         let Some(record) = run.facts.get(index as usize) else { continue };
         let mine = |client: ClientId| {
@@ -111,7 +111,7 @@ pub(crate) fn filtered_by(
             })
         }
     };
-    let reads = run.ledger.newest_in(Category::Filtered(queue), run.facts.len());
+    let reads = run.fact_index.newest_in(Category::Filtered(queue), run.facts.len());
     let mut reads =
         reads.take_while(|i| *i > stored).filter(|index| match run.facts[*index as usize].fact {
             Fact::MessagesFiltered { client, offset: from, by, .. } => {
@@ -131,7 +131,7 @@ pub(crate) fn wrote_table(
     before: u32,
 ) -> Option<(ClientId, u32)> {
     let count = run.facts.len().min(before as usize);
-    let index = run.ledger.newest_in(Category::Subscription(broker, group), count).next()?;
+    let index = run.fact_index.newest_in(Category::Subscription(broker, group), count).next()?;
     match run.facts[index as usize].fact {
         Fact::SubscriptionReplaced { client, .. } => Some((client, index)),
         _ => None,
@@ -141,7 +141,7 @@ pub(crate) fn wrote_table(
 /// Returns the fact in which a proxy acknowledged a message that did not match the receiver's
 /// filter.
 pub(crate) fn pop_filtered(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<u32> {
-    run.ledger.newest_of(msg, run.facts.len()).find(|index| {
+    run.fact_index.newest_of(msg, run.facts.len()).find(|index| {
         matches!(run.facts[*index as usize].fact,
             Fact::Pop(PopFact::FilteredOnReceive { group: of, .. }) if of == group)
     })
@@ -160,7 +160,7 @@ fn moved_by_reset(
     let mine = |client: ClientId| {
         run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
     };
-    let mut before = run.ledger.newest_of_queue(queue, correction as usize);
+    let mut before = run.fact_index.newest_of_queue(queue, correction as usize);
     let last = before.find_map(|index| match run.facts.get(index as usize)?.fact {
         Fact::OffsetReset { group: of, offset, .. } if of == group => Some(offset == corrected),
         Fact::OffsetCorrected { client, .. } | Fact::MessagesPulled { client, .. }
@@ -175,7 +175,7 @@ fn moved_by_reset(
 
 /// Returns the fact that stored a copy.
 fn stored_by(run: &Run<'_>, msg: MsgId, (queue, offset): (MessageQueue, i64)) -> Option<u32> {
-    run.ledger.places_of(msg, run.facts.len()).find(|index| {
+    run.fact_index.places_of(msg, run.facts.len()).find(|index| {
         run.facts.get(*index as usize).is_some_and(|r| match r.fact {
             Fact::MessageStored { queue: q, offset: o, .. } => q == queue && i64::from(o) == offset,
             _ => false,
@@ -185,7 +185,7 @@ fn stored_by(run: &Run<'_>, msg: MsgId, (queue, offset): (MessageQueue, i64)) ->
 
 /// Returns the latest loss of a broker's power or disk before a fact.
 fn last_loss(run: &Run<'_>, broker: BrokerId, before: u32) -> Option<Loss> {
-    let stops = run.ledger.newest_in(Category::Crash(broker), before as usize);
+    let stops = run.fact_index.newest_in(Category::Crash(broker), before as usize);
     let stop = stops
         .map(|index| index as usize)
         .find(|index| run.facts[*index].fact.is_host_failure_of(broker))?;
@@ -251,7 +251,7 @@ pub(crate) fn started_past(
     group: GroupId,
     (queue, offset): (MessageQueue, i64),
 ) -> bool {
-    let deleted = run.ledger.newest_of(msg, run.facts.len()).find(|index| {
+    let deleted = run.fact_index.newest_of(msg, run.facts.len()).find(|index| {
         run.facts.get(*index as usize).is_some_and(|r| match r.fact {
             Fact::MessageDeleted { queue: q, offset: o, .. } => {
                 q == queue && i64::from(o) == offset
@@ -264,7 +264,7 @@ pub(crate) fn started_past(
         run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
     };
     let mut behind = None;
-    for index in run.ledger.newest_in(Category::Position(queue), deleted as usize) {
+    for index in run.fact_index.newest_in(Category::Position(queue), deleted as usize) {
         let Some(record) = run.facts.get(index as usize) else { continue };
         let to = match record.fact {
             Fact::QueueAdded { client, .. } if mine(client) => {

@@ -118,7 +118,7 @@ pub(crate) fn state(run: &Run<'_>, about: About) -> Option<(Headline, Core)> {
         }
         About::Command(index) => {
             run.journal.get(index as usize)?;
-            let fact = run.ledger.command(index, run.facts.len());
+            let fact = run.fact_index.command(index, run.facts.len());
             let headline = match fact.and_then(|i| run.facts.get(i as usize)).map(|r| r.fact) {
                 Some(Fact::CommandApplied { .. }) => Headline::Applied { index },
                 Some(Fact::CommandRefused { .. }) => Headline::Refused { index },

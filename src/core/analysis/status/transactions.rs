@@ -46,7 +46,7 @@ pub(crate) struct IneffectiveDecision {
 
 /// Returns the last decision on a half message that had no effect.
 pub(crate) fn ineffective_decision(run: &Run<'_>, msg: MsgId) -> Option<IneffectiveDecision> {
-    let of_message = run.ledger.newest_of(msg, run.facts.len()).find_map(|fact| {
+    let of_message = run.fact_index.newest_of(msg, run.facts.len()).find_map(|fact| {
         let why = match run.facts.get(fact as usize)?.fact {
             Fact::Pop(PopFact::TransactionUnknown { proxy, .. }) => Undone::Forgotten { proxy },
             Fact::TransactionEnded { decision: Decision::Commit | Decision::Rollback, .. } => {
@@ -66,7 +66,7 @@ pub(super) fn unwritten(run: &Run<'_>, msg: MsgId, fact: u32) -> Option<BrokerId
     let is_unwritten = match ended.fact {
         // A commit stores the message in the same event, unless the broker rejects writes.
         Fact::TransactionEnded { decision: Decision::Commit, .. } => {
-            let mut stores = run.ledger.places_of(msg, run.facts.len());
+            let mut stores = run.fact_index.places_of(msg, run.facts.len());
             !stores.any(|index| run.facts[index as usize].event == ended.event)
         }
         _ => {
@@ -89,7 +89,7 @@ pub(crate) fn in_the_way(run: &Run<'_>, msg: MsgId, broker: &Broker) -> Option<U
 
 /// Returns the broker that stores a half message.
 pub(super) fn half_at(run: &Run<'_>, msg: MsgId) -> Option<BrokerId> {
-    run.ledger.newest_of(msg, run.facts.len()).find_map(|fact| {
+    run.fact_index.newest_of(msg, run.facts.len()).find_map(|fact| {
         match run.facts.get(fact as usize)?.fact {
             Fact::TransactionPrepared { queue, .. } => Some(queue.broker),
             _ => None,
@@ -116,7 +116,7 @@ pub(crate) fn lost_decision(run: &Run<'_>, msg: MsgId) -> Option<IneffectiveDeci
         })
     })?;
     // If a decision reached the broker afterwards, the loss is irrelevant.
-    let reached = run.ledger.newest_of(msg, run.facts.len()).any(|fact| {
+    let reached = run.fact_index.newest_of(msg, run.facts.len()).any(|fact| {
         fact > lost.fact
             && run.facts.get(fact as usize).is_some_and(|r| {
                 matches!(r.fact, Fact::TransactionEnded { decision, .. } if decision != Decision::Unknown)
@@ -136,7 +136,7 @@ fn decided(run: &Run<'_>, msg: MsgId) -> Vec<(Ms, Ms)> {
         let answer = answers.get(usize::from(count.max(1)) - 1).or(answers.last());
         answer.copied().unwrap_or(Decision::Unknown)
     };
-    let list = run.ledger.message(msg, run.facts.len());
+    let list = run.fact_index.message(msg, run.facts.len());
     let records = list.iter().filter_map(|index| run.facts.get(*index as usize));
     let all = records.filter_map(|record| match record.fact {
         Fact::SendCompleted { .. } => Some((script.decision, record.at_ms + script.after_ms, 1)),

@@ -90,7 +90,7 @@ pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Vec<Value> {
             }
             let own = |client: ClientId| Some(run.world.clients[client.index()].group()) == group;
             // For a scripted `SimpleConsumer`, each receive counts as an attempt.
-            let attempts = run.ledger.newest_of(msg, run.facts.len()).filter(|i| {
+            let attempts = run.fact_index.newest_of(msg, run.facts.len()).filter(|i| {
                 match run.facts[*i as usize].fact {
                     // A scripted consumer's calls are recorded only when it acknowledges.
                     Fact::HandlingStarted { client, .. } => {
@@ -132,7 +132,7 @@ pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Vec<Value> {
 
 /// Returns the time at which a record was stored.
 fn stored_ms(run: &Run<'_>, msg: MsgId, (queue, offset): (MessageQueue, i64)) -> Option<Ms> {
-    let mut places = run.ledger.places_of(msg, run.facts.len());
+    let mut places = run.fact_index.places_of(msg, run.facts.len());
     let is_it = |fact: Fact| match fact {
         Fact::MessageStored { queue: of, offset: at, .. }
         | Fact::DeadLettered { queue: of, offset: at, .. } => {

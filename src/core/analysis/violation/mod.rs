@@ -106,7 +106,7 @@ fn until(run: &Run<'_>, violation: &Violation) -> usize {
 /// Returns the fact in which a consumer group first started a message.
 fn first_begun(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<u32> {
     let mine = |c: ClientId| run.world.clients.get(c.index()).is_some_and(|p| p.group() == group);
-    let list = run.ledger.message(msg, run.facts.len());
+    let list = run.fact_index.message(msg, run.facts.len());
     list.into_iter().find(|i| {
         let record = run.facts.get(*i as usize);
         record
@@ -157,7 +157,7 @@ pub(crate) fn evidence(run: &Run<'_>, explanation: &ViolationExplanation) -> Vec
         run.world.clients.get(c.index()).is_some_and(|p| p.group() == violation.group)
     };
     let is_call = |f: &Fact| matches!(f, Fact::HandlingStarted { client, .. } if mine(*client));
-    let calls = run.ledger.message(earlier, end);
+    let calls = run.fact_index.message(earlier, end);
     let before = calls.iter().rev().find(|i| **i < begun && is_call(&run.facts[**i as usize].fact));
     let after = || calls.iter().find(|i| **i > begun && is_call(&run.facts[**i as usize].fact));
     evidence.extend(before.or_else(after));
@@ -173,7 +173,7 @@ pub(crate) fn evidence(run: &Run<'_>, explanation: &ViolationExplanation) -> Vec
 /// Returns the start fact of a consumer's call on a queue that was running at fact `before`.
 fn open_call(run: &Run<'_>, (client, queue): (ClientId, MessageQueue), before: u32) -> Option<u32> {
     let mut open: Vec<(u32, MsgId)> = Vec::new();
-    for &index in run.ledger.calls_of(client, before as usize) {
+    for &index in run.fact_index.calls_of(client, before as usize) {
         match run.facts[index as usize].fact {
             Fact::HandlingStarted { queue: of, msg, .. } if of == queue => {
                 open.push((index, msg));
@@ -189,7 +189,7 @@ fn open_call(run: &Run<'_>, (client, queue): (ClientId, MessageQueue), before: u
 
 /// Returns the last fact before `before` in which a consumer took a queue.
 fn added(run: &Run<'_>, client: ClientId, queue: MessageQueue, before: u32) -> Option<u32> {
-    run.ledger.newest_in(Category::Position(queue), before as usize).find(|index| {
+    run.fact_index.newest_in(Category::Position(queue), before as usize).find(|index| {
         matches!(run.facts[*index as usize].fact, Fact::QueueAdded { client: of, .. } if of == client)
     })
 }
@@ -201,7 +201,7 @@ fn last(run: &Run<'_>, list: &[u32], is_it: impl Fn(&Fact) -> bool) -> Option<u3
 /// Returns the fact and queue of a message's first store in its own topic.
 pub(crate) fn stored(run: &Run<'_>, msg: MsgId, count: usize) -> Option<(u32, MessageQueue)> {
     let topic = run.world.shared.message(msg).topic;
-    run.ledger.message(msg, count).iter().find_map(|i| match run.facts.get(*i as usize)?.fact {
+    run.fact_index.message(msg, count).iter().find_map(|i| match run.facts.get(*i as usize)?.fact {
         Fact::MessageStored { queue, .. } if queue.topic == topic => Some((*i, queue)),
         _ => None,
     })
@@ -241,7 +241,7 @@ fn chain(run: &Run<'_>, msg: MsgId, group: GroupId, step: u32) -> Vec<CausalFact
     let producer = Party::Producer(run.world.shared.message(msg).producer);
     let sent = stored(run, msg, run.facts.len()).map_or(0, |(fact, _)| fact as usize);
     let route = Category::Route(producer, run.world.shared.message(msg).topic);
-    chain.facts.extend(run.ledger.newest_in(route, sent).next());
+    chain.facts.extend(run.fact_index.newest_in(route, sent).next());
     chain.origin(msg, Some(group));
     chain.facts.push(step);
     chain.finish()

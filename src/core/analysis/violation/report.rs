@@ -32,14 +32,14 @@ pub struct ViolationReport {
     pub earlier: Vec<CausalFact>,
 }
 
-/// Builds the report for a breach. The session must be at or after the breach, and `ledger` must be
+/// Builds the report for a breach. The session must be at or after the breach, and `fact_index` must be
 /// up to date with its facts.
 pub fn violation_report(
     session: &Session,
-    ledger: &FactIndex,
+    fact_index: &FactIndex,
     breach: &Breach,
 ) -> Option<ViolationReport> {
-    let run = Run::of(session, ledger);
+    let run = Run::of(session, fact_index);
     let checked = session.violations().iter().find(|violation| is_of(violation, breach));
     if let Some(explanation) = checked.and_then(|violation| explain(&run, violation)) {
         let problem = match explanation.violation.broken {

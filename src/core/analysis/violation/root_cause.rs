@@ -32,9 +32,9 @@ pub(super) fn find_root_cause(
     let mine = |c: ClientId| run.world.clients.get(c.index()).is_some_and(|p| p.group() == group);
     let offset = place_in_queue(run, first);
     let skips = |fact: &Fact| matches!(fact, Fact::OffsetReset { group: of, offset: to, .. } if *of == group && *to > offset);
-    let mut of_queue = run.ledger.newest_in(Category::Position(queue), count);
+    let mut of_queue = run.fact_index.newest_in(Category::Position(queue), count);
     let reset = of_queue.find(|i| skips(&run.facts[*i as usize].fact) && !resets::is_lost(run, *i));
-    let of_earlier = run.ledger.message(earlier, count);
+    let of_earlier = run.fact_index.message(earlier, count);
     if let Some(reset) = reset.filter(|reset| *reset < started) {
         return Some((RootCause::Reset { group }, reset));
     }
@@ -53,7 +53,7 @@ pub(super) fn find_root_cause(
                 |r| matches!(r.fact, Fact::Pop(PopFact::Popped { group: of, .. }) if of == group),
             )
         };
-        let popped = run.ledger.message(later, count).iter().find(is_pop).copied();
+        let popped = run.fact_index.message(later, count).iter().find(is_pop).copied();
         if !hands_out_in_order(run, (group, client), popped.unwrap_or(started)) {
             return Some(unordered(run, (group, &of_earlier), started, popped));
         }
@@ -101,7 +101,7 @@ fn running_call(
 
 /// Whether a process crashed or vanished before a fact, which ended its listener calls.
 fn has_died(run: &Run<'_>, client: ClientId, before: u32) -> bool {
-    run.ledger.newest_in(Category::ConsumerDeath(client), before as usize).next().is_some()
+    run.fact_index.newest_in(Category::ConsumerDeath(client), before as usize).next().is_some()
 }
 
 fn is_simple(run: &Run<'_>, client: ClientId) -> bool {
@@ -111,7 +111,7 @@ fn is_simple(run: &Run<'_>, client: ClientId) -> bool {
 
 /// Returns the event in which a consumer last received a message, among the first `count` facts.
 fn received(run: &Run<'_>, client: ClientId, msg: MsgId, count: usize) -> Option<u32> {
-    let mut records = run.ledger.newest_of(msg, count).map(|index| &run.facts[index as usize]);
+    let mut records = run.fact_index.newest_of(msg, count).map(|index| &run.facts[index as usize]);
     let is_it =
         |fact| matches!(fact, Fact::Pop(PopFact::Received { client: of, .. }) if of == client);
     records.find(|record| is_it(record.fact)).map(|record| record.event)
@@ -123,7 +123,7 @@ fn received(run: &Run<'_>, client: ClientId, msg: MsgId, count: usize) -> Option
 fn hands_out_in_order(run: &Run<'_>, (group, client): (GroupId, ClientId), popped: u32) -> bool {
     let push = run.world.clients.get(client.index()).and_then(Process::grpc);
     let push = push.is_some_and(|process| process.kind == GrpcKind::Push);
-    let started = run.ledger.newest_in(Category::ConsumerStart(client), popped as usize).next();
+    let started = run.fact_index.newest_in(Category::ConsumerStart(client), popped as usize).next();
     let read = started.filter(|_| push).map_or(popped, |started| started.min(popped));
     [popped, read]
         .into_iter()
@@ -167,7 +167,7 @@ fn unordered(
 fn to_retry_topic(run: &Run<'_>, group: GroupId, msg: MsgId, before: u32) -> Option<u32> {
     let mine = |c: ClientId| run.world.clients.get(c.index()).is_some_and(|p| p.group() == group);
     let retry = run.world.shared.group(group).retry_topic;
-    let mut list = run.ledger.message(msg, before as usize);
+    let mut list = run.fact_index.message(msg, before as usize);
     list.reverse();
     let fact = |i: &u32| run.facts.get(*i as usize).map(|r| r.fact);
     let mut back = None;
@@ -279,9 +279,9 @@ fn changes_choice(
     let by = |msg: MsgId| run.world.shared.message(msg).producer;
     let of = [(by(first), from), (by(second), stores.0.max(stores.1))];
     of.into_iter().any(|(producer, until)| {
-        let knew = run.ledger.first_send(producer, topic).is_some_and(|sent| sent < command);
+        let knew = run.fact_index.first_send(producer, topic).is_some_and(|sent| sent < command);
         let route = Category::Route(Party::Producer(producer), topic);
-        knew && run.ledger.newest_in(route, until as usize).next() < Some(command)
+        knew && run.fact_index.newest_in(route, until as usize).next() < Some(command)
     })
 }
 

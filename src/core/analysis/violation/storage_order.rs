@@ -33,7 +33,7 @@ pub(crate) fn inversion(run: &Run<'_>, earlier: MsgId, later: MsgId) -> Option<C
     let [a, b] = [earlier, later].map(|msg| run.world.shared.message(msg));
     let (series, producer) = (a.series, a.producer);
     let first = |msg, is_it: fn(&Fact) -> bool| {
-        let facts = run.ledger.newest_of(msg, run.facts.len());
+        let facts = run.fact_index.newest_of(msg, run.facts.len());
         facts.filter(|index| is_it(&run.facts[*index as usize].fact)).last()
     };
     let prepared = first(earlier, |fact| matches!(fact, Fact::TransactionPrepared { .. }));

@@ -87,7 +87,7 @@ fn legs(run: &Run<'_>, msg: MsgId, ending: Ending) -> Vec<Leg> {
         has_endpoint: false,
         forwarder: None,
     };
-    for fact in run.ledger.message(msg, run.facts.len()) {
+    for fact in run.fact_index.message(msg, run.facts.len()) {
         let record = run.facts[fact as usize];
         if let Some((group, from, to)) = builder.read(fact as usize) {
             let (event, at_ms) = (record.event, record.at_ms);

@@ -50,7 +50,7 @@ impl Scope<'_> {
     }
 
     fn facts_of(&self, msg: MsgId) -> Vec<u32> {
-        let mut facts = self.run.ledger.message(msg, self.run.facts.len());
+        let mut facts = self.run.fact_index.message(msg, self.run.facts.len());
         facts.retain(|index| self.concerns_group(*index));
         facts
     }
@@ -58,7 +58,7 @@ impl Scope<'_> {
     /// Returns the first queue and offset at which the message was stored in its own topic.
     pub(crate) fn home(&self) -> Option<(MessageQueue, u32)> {
         let topic = self.run.world.shared.message(self.msg).topic;
-        let places = self.run.ledger.places_of(self.msg, self.run.facts.len());
+        let places = self.run.fact_index.places_of(self.msg, self.run.facts.len());
         let stored = places.filter_map(|index| match *self.fact(index) {
             Fact::MessageStored { queue, offset, .. } if queue.topic == topic => {
                 Some((queue, offset))
@@ -87,7 +87,7 @@ impl Scope<'_> {
             _ => None,
         };
         let death = |client: ClientId| {
-            let mut facts = self.run.ledger.newest_of_client(client, self.run.facts.len());
+            let mut facts = self.run.fact_index.newest_of_client(client, self.run.facts.len());
             let index = facts.find(|index| {
                 let fact = self.fact(*index);
                 matches!(
@@ -110,7 +110,7 @@ impl Scope<'_> {
         let store = &self.run.world.brokers[queue.broker.index()].store;
         let mut signals = Vec::new();
         let mut blockers = BTreeMap::new();
-        let facts = self.run.ledger.queue(queue, self.run.facts.len());
+        let facts = self.run.fact_index.queue(queue, self.run.facts.len());
         for index in facts.into_iter().filter(|index| self.concerns_group(*index)) {
             let head = match *self.fact(index) {
                 Fact::QueueAdded { offset, .. }
@@ -168,7 +168,7 @@ impl Scope<'_> {
             let mut own = subscriptions.iter().filter(|s| s.topic == queue.topic);
             own.any(|s| !s.tags.is_empty() && !s.tags.contains(&tag))
         };
-        let facts = self.run.ledger.newest_of_queue(queue, self.run.facts.len());
+        let facts = self.run.fact_index.newest_of_queue(queue, self.run.facts.len());
         facts.filter(|index| self.concerns_group(*index)).find(|index| match *self.fact(*index) {
             Fact::MessagesFiltered { client, offset, .. } => {
                 offset <= own_offset && (is_passed || is_unwanted(client))

@@ -38,7 +38,7 @@ impl Tab {
 
 fn all_legs(player: &Player) -> Vec<Leg> {
     let run = player.data();
-    let waves = waves_through_caches(&Run::of(&run.session, &run.ledger()), 0, None);
+    let waves = waves_through_caches(&Run::of(&run.session, &run.fact_index()), 0, None);
     waves.into_iter().flat_map(|wave| wave.legs).collect()
 }
 

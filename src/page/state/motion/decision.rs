@@ -375,7 +375,7 @@ impl Reader<'_> {
         let last = world.brokers[queue.broker.index()].store.at(queue, i64::from(offset) - 1)?;
         let facts = self.run.facts;
         let mut earlier =
-            self.run.ledger.newest_of(last.msg, self.index).map(|index| index as usize);
+            self.run.fact_index.newest_of(last.msg, self.index).map(|index| index as usize);
         let (since, client) = earlier
             .find_map(|index| Some((index, self.acknowledged_by(facts[index].fact, commit)?)))?;
 
@@ -391,7 +391,7 @@ impl Reader<'_> {
 
     /// Returns the consumer that gets the response to an acknowledgement. A proxy's own has none.
     fn acknowledger(&self, ack: Decision) -> Option<ClientId> {
-        let all = self.run.ledger.message(ack.msg?, self.run.facts.len());
+        let all = self.run.fact_index.message(ack.msg?, self.run.facts.len());
         let mut later = all.into_iter().filter(|index| *index as usize > self.index);
         later.find_map(|index| self.acknowledged_by(self.run.facts[index as usize].fact, ack))
     }
@@ -418,7 +418,10 @@ impl Reader<'_> {
 
     /// Iterates over the earlier facts about a message, newest first.
     fn earlier_about(&self, msg: MsgId) -> impl Iterator<Item = Fact> + '_ {
-        self.run.ledger.newest_of(msg, self.index).map(|index| self.run.facts[index as usize].fact)
+        self.run
+            .fact_index
+            .newest_of(msg, self.index)
+            .map(|index| self.run.facts[index as usize].fact)
     }
 
     /// Iterates over the earlier facts of the same millisecond, newest first.

@@ -89,7 +89,7 @@ impl<'a> Lookahead<'a> {
             facts: &self.facts,
             journal: self.journal,
             model,
-            ledger: &self.index,
+            fact_index: &self.index,
         }
     }
 

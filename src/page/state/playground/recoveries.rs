@@ -9,7 +9,7 @@ use super::board;
 
 /// Whether a message's producer reported a failure, even if the broker stored the message.
 pub(super) fn has_failed_send(run: &Run<'_>, msg: MsgId) -> bool {
-    let mut facts = run.ledger.newest_of(msg, run.facts.len());
+    let mut facts = run.fact_index.newest_of(msg, run.facts.len());
     facts.any(|index| matches!(run.facts[index as usize].fact, Fact::SendFailed { .. }))
 }
 

@@ -153,8 +153,8 @@ pub(crate) fn with_run<T>(frame: &Frame, look: impl FnOnce(&Run<'_>, &RunData, M
     let core = frame.core.read();
     let now_ms = core.now_ms.get();
     let world = core.world_at(now_ms);
-    let ledger = core.ledger();
-    let run = Run { world: &world, ..Run::of(&core.session, &ledger) };
+    let fact_index = core.fact_index();
+    let run = Run { world: &world, ..Run::of(&core.session, &fact_index) };
     look(&run, &core, core.session.free_instant(now_ms))
 }
 

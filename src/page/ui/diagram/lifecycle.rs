@@ -61,7 +61,7 @@ pub(crate) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
         return Html::default();
     }
     let world = core.world_at(frame.now_ms);
-    let index = core.ledger();
+    let index = core.fact_index();
     let run = Run { world: &world, ..Run::of(&core.session, &index) };
     let visits = Lifecycle::of(&run, *msg, *group).visits;
 

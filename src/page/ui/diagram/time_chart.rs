@@ -72,7 +72,7 @@ pub(super) fn view(frame: &Frame, outline: &Outline, cue: &Cue, height: f64) -> 
 fn with_source<T>(frame: &Frame, outline: &Outline, read: impl FnOnce(&ChartSource<'_>) -> T) -> T {
     let core = frame.core.read();
     let world = core.world_at(frame.now_ms);
-    let index = core.ledger();
+    let index = core.fact_index();
 
     read(&ChartSource {
         scenario: &frame.scenario,

@@ -111,7 +111,7 @@ impl Verifier<'_> {
 
         let present = self.present.as_ref().unwrap_or(self.measurement.session);
         let about = About::Message { msg: ongoing.msg, group: ongoing.group };
-        let Some(mut explanation) = why(&Run::of(present, scope.run.ledger), about) else {
+        let Some(mut explanation) = why(&Run::of(present, scope.run.fact_index), about) else {
             return Vec::new();
         };
 

@@ -587,7 +587,7 @@ fn blame_checked_fault(scope: &Scope<'_>, bucket: &Bucket<'_>, issue: &mut Findi
     }
 
     let first = commands.first();
-    let fact = first.and_then(|index| scope.run.ledger.command(*index, scope.run.facts.len()));
+    let fact = first.and_then(|index| scope.run.fact_index.command(*index, scope.run.facts.len()));
     issue.cause = Cause::InjectedFault;
     issue.evidence.extend(fact);
     issue.evidence.order();

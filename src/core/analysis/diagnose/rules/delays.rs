@@ -74,7 +74,7 @@ pub(super) fn clock_skew(case: &Case<'_>) -> Option<Attribution> {
             |(_, c): &(_, Command)| matches!(c, Command::SetClock { party, .. } if party == name);
         let command = run.journal.iter().position(sets)?;
         let fact =
-            run.ledger.command(command as u32, run.facts.len()).filter(|fact| *fact < until)?;
+            run.fact_index.command(command as u32, run.facts.len()).filter(|fact| *fact < until)?;
         Some((producer, fact))
     };
     let (party, fact) = of_broker.or_else(of_producer)?;

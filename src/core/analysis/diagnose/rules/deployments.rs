@@ -38,7 +38,7 @@ impl Case<'_> {
     fn starts(&self, clients: [ClientId; 2]) -> impl Iterator<Item = u32> + '_ {
         let run = &self.observer.run;
         clients.into_iter().flat_map(|client| {
-            run.ledger.newest_in(Category::ConsumerStart(client), run.facts.len())
+            run.fact_index.newest_in(Category::ConsumerStart(client), run.facts.len())
         })
     }
 }
@@ -118,7 +118,7 @@ pub(super) fn broadcasting_lock(case: &Case<'_>) -> Option<Attribution> {
     if !is_wait && case.history.calls.iter().any(|call| is_own(call.client)) {
         return None;
     }
-    let before = |count: usize| observer.run.ledger.newest_of_queue(queue, count);
+    let before = |count: usize| observer.run.fact_index.newest_of_queue(queue, count);
     if !shared.model.rebalance_records_locks() {
         let paused = before(observer.run.facts.len()).find(|index| {
             matches!(observer.fact(*index), Fact::PullPostponed { client, reason: PullPause::NotLocked, .. } if observer.group_of(client) == group)
@@ -157,7 +157,7 @@ pub(super) fn broadcasting(case: &Case<'_>) -> Option<Attribution> {
     }
     let (stored, queue, offset) = case.history.first_copy()?;
     let positions =
-        observer.run.ledger.newest_in(Category::Position(queue), observer.run.facts.len());
+        observer.run.fact_index.newest_in(Category::Position(queue), observer.run.facts.len());
     let skips = positions.filter_map(|index| match observer.fact(index) {
         Fact::QueueAdded { client, .. } if is_own(client) => {
             let (read, from) = skipped::first_read(&observer.run, index)?;
@@ -210,7 +210,8 @@ pub(super) fn subscriptions(case: &Case<'_>) -> Option<Attribution> {
         _ => return None,
     };
     let count = read.map_or(run.facts.len(), |fact| fact as usize);
-    let replaced = run.ledger.newest_in(Category::Subscription(queue.broker, group), count).take(2);
+    let replaced =
+        run.fact_index.newest_in(Category::Subscription(queue.broker, group), count).take(2);
     let problem = Cause::Subscriptions { group, pop: ownership::is_grpc(run.world, group) };
     let attribution =
         Attribution::in_category(Symptom::NotDelivered, problem, replaced.chain(read));
@@ -246,6 +247,6 @@ pub(super) fn subscribed_late(case: &Case<'_>) -> Option<Attribution> {
     let first = run.journal.partition_point(|(at_ms, _)| *at_ms < filtered_ms);
     let index = first + run.journal[first..].iter().position(subscribes)?;
     let cause = Cause::SubscribedLate { group, msg, at_ms: run.journal[index].0 };
-    let subscribed = run.ledger.command(index as u32, run.facts.len());
+    let subscribed = run.fact_index.command(index as u32, run.facts.len());
     Some(Attribution::of(cause, filtered.into_iter().chain(subscribed)))
 }

@@ -25,7 +25,7 @@ pub(super) fn key_rule(observer: &Observer<'_>, msg: MsgId, group: GroupId) -> O
     let Change::Without(rules) = counterfactual::other_key(&observer.run, msg, group)? else {
         return None;
     };
-    observer.run.ledger.command(*rules.last()?, observer.run.facts.len())
+    observer.run.fact_index.command(*rules.last()?, observer.run.facts.len())
 }
 
 fn is_failed_send_back(fact: &Fact) -> bool {

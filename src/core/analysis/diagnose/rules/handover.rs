@@ -168,7 +168,8 @@ pub(super) fn delayed_unlock(stalled: &Stalled<'_>) -> Option<Attribution> {
             }
             _ => None,
         })?;
-    let positions = observer.run.ledger.newest_in(Category::Position(stall.queue), until as usize);
+    let positions =
+        observer.run.fact_index.newest_in(Category::Position(stall.queue), until as usize);
     let is_taken = |index: &u32| matches!(observer.fact(*index), Fact::QueueAdded { client, .. } if stalled.is_member(client));
     let taken = positions.take_while(|index| *index > released).filter(is_taken).last();
     let since_ms = observer.at_ms(released) - delay_ms;

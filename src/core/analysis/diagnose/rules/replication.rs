@@ -47,7 +47,7 @@ pub(super) fn locks_not_shared(case: &Case<'_>) -> Option<Attribution> {
     }
 
     let grant = |client: ClientId| {
-        let mut facts = run.ledger.newest_of_queue(first.queue, second.start as usize);
+        let mut facts = run.fact_index.newest_of_queue(first.queue, second.start as usize);
         let last = facts.find(|index| {
             matches!(case.observer.fact(*index),
                 Fact::LockGranted { client: of, .. } | Fact::LockReleased { client: of, .. } if of == client)

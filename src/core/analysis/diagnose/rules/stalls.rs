@@ -103,7 +103,7 @@ impl<'a> Stalled<'a> {
         let mut positions = self
             .observer
             .run
-            .ledger
+            .fact_index
             .newest_in(Category::Position(self.stall.queue), before as usize);
         positions.find_map(|index| match self.observer.fact(index) {
             Fact::QueueAdded { client, .. } if self.is_member(client) => Some((index, client)),

@@ -30,8 +30,11 @@ impl Case<'_> {
 
     /// Returns the fact with which the consumer of a call took its queue, and the offset.
     fn queue_added_for(&self, call: &Call) -> Option<(u32, u32)> {
-        let mut positions =
-            self.observer.run.ledger.newest_in(Category::Position(call.queue), call.start as usize);
+        let mut positions = self
+            .observer
+            .run
+            .fact_index
+            .newest_in(Category::Position(call.queue), call.start as usize);
         positions.find_map(|index| match self.observer.fact(index) {
             Fact::QueueAdded { client, offset, .. } if client == call.client => {
                 Some((index, offset))
@@ -308,7 +311,7 @@ pub(super) fn offset_beyond_end(case: &Case<'_>) -> Option<Attribution> {
         .incidents(0, second.start)
         .rfind(|(_, fact)| fact.is_host_failure_of(first.queue.broker))?;
     let positions =
-        observer.run.ledger.newest_in(Category::Position(second.queue), second.start as usize);
+        observer.run.fact_index.newest_in(Category::Position(second.queue), second.start as usize);
     positions.take_while(|index| *index > stop.max(first.start)).find_map(|index| {
         let Fact::OffsetCorrected { client, offset: from, corrected: to, .. } =
             observer.fact(index)

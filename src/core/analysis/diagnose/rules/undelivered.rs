@@ -103,7 +103,7 @@ pub(super) fn skipped(case: &Case<'_>) -> Option<Attribution> {
     };
     let (observer, (stored, queue, offset)) = (case.observer, case.history.first_copy()?);
     let positions =
-        || observer.run.ledger.newest_in(Category::Position(queue), observer.run.facts.len());
+        || observer.run.fact_index.newest_in(Category::Position(queue), observer.run.facts.len());
     let is_own = |index: &u32| observer.group_in(&observer.fact(*index)) == Some(group);
     let (problem, fact) = match *reason {
         Reason::Passed { by: SkippedBy::Reset } => {

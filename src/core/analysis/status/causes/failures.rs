@@ -19,7 +19,7 @@ pub(crate) fn is_foreign(run: &Run<'_>, client: ClientId, msg: MsgId) -> bool {
 
 /// Whether a proxy dead-lettered a message during a receive.
 pub(crate) fn died_on_receive(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
-    let mut newest = run.ledger.newest_of(msg, run.facts.len());
+    let mut newest = run.fact_index.newest_of(msg, run.facts.len());
     let last = newest.find_map(|index| match run.facts.get(index as usize)?.fact {
         Fact::Pop(PopFact::DeadOnReceive { group: of, .. }) if of == group => Some(true),
         Fact::Pop(PopFact::ForwardedToDeadLetter { client, .. }) => {

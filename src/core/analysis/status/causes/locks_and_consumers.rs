@@ -84,7 +84,7 @@ impl Chain<'_, '_> {
     /// the request that timed out and the lost packet.
     pub(super) fn disconnected(&mut self, client: ClientId, at: Option<Ms>) -> Option<u32> {
         let is_it = |f: &Fact| matches!(f, Fact::ConnectionClosed { .. });
-        let newest = self.run.ledger.newest_of_client(client, self.run.facts.len());
+        let newest = self.run.fact_index.newest_of_client(client, self.run.facts.len());
         let facts = self.run.facts;
         let closed = newest.clone().find(|i| is_it(&facts[*i as usize].fact))?;
         if at.is_some_and(|at| facts[closed as usize].at_ms != at) {

@@ -38,7 +38,7 @@ pub(crate) fn of(
 ) -> Vec<CausalFact> {
     let mut chain = Chain { run, facts: Vec::new() };
     if let About::Command(index) = about {
-        chain.facts.extend(run.ledger.command(index, run.facts.len()));
+        chain.facts.extend(run.fact_index.command(index, run.facts.len()));
     }
     match *headline {
         Headline::Lock { queue, group, state } => chain.lock(queue, group, state),
@@ -93,7 +93,7 @@ impl Chain<'_, '_> {
         msg: MsgId,
         is_it: impl Fn(&Fact) -> bool,
     ) -> Option<u32> {
-        self.last(self.run.ledger.newest_of(msg, self.run.facts.len()), is_it)
+        self.last(self.run.fact_index.newest_of(msg, self.run.facts.len()), is_it)
     }
 
     pub(crate) fn last_of_client(
@@ -101,7 +101,7 @@ impl Chain<'_, '_> {
         client: ClientId,
         is_it: impl Fn(&Fact) -> bool,
     ) -> Option<u32> {
-        self.last(self.run.ledger.newest_of_client(client, self.run.facts.len()), is_it)
+        self.last(self.run.fact_index.newest_of_client(client, self.run.facts.len()), is_it)
     }
 
     pub(crate) fn last_of_queue(
@@ -109,13 +109,13 @@ impl Chain<'_, '_> {
         queue: MessageQueue,
         is_it: impl Fn(&Fact) -> bool,
     ) -> Option<u32> {
-        self.last(self.run.ledger.newest_of_queue(queue, self.run.facts.len()), is_it)
+        self.last(self.run.fact_index.newest_of_queue(queue, self.run.facts.len()), is_it)
     }
 
     /// Adds the last executed command that matches `is_it`.
     pub(crate) fn last_command(&mut self, is_it: impl Fn(&Command) -> bool) -> Option<u32> {
         let found = last_command(self.run, is_it)?;
-        self.facts.extend(self.run.ledger.command(found, self.run.facts.len()));
+        self.facts.extend(self.run.fact_index.command(found, self.run.facts.len()));
         Some(found)
     }
 
@@ -142,7 +142,8 @@ impl Chain<'_, '_> {
     /// Adds the command that started the most recent of these faults.
     pub(crate) fn fault(&mut self, faults: &[Fault]) {
         let last = faults.iter().filter_map(|fault| fault.commands.first());
-        let facts = last.filter_map(|index| self.run.ledger.command(*index, self.run.facts.len()));
+        let facts =
+            last.filter_map(|index| self.run.fact_index.command(*index, self.run.facts.len()));
         self.facts.extend(facts.max());
     }
 
@@ -245,7 +246,7 @@ pub(crate) fn last_command(run: &Run<'_>, is_it: impl Fn(&Command) -> bool) -> O
     for (index, (_, command)) in run.journal.iter().enumerate() {
         let index = index as u32;
         if is_it(command) {
-            let fact = run.ledger.command(index, run.facts.len());
+            let fact = run.fact_index.command(index, run.facts.len());
             found = found.max(fact.map(|fact| (fact, index)));
         }
     }

@@ -21,7 +21,7 @@ impl Chain<'_, '_> {
             }
             _ => true,
         };
-        let places = self.run.ledger.places_of(msg, self.run.facts.len());
+        let places = self.run.fact_index.places_of(msg, self.run.facts.len());
         self.last(places, |f| match f {
             Fact::MessageStored { queue, .. } => seen(queue.topic),
             Fact::MessageScheduled { .. } => true,
@@ -114,7 +114,7 @@ impl Chain<'_, '_> {
     /// cause. The consumer sees no error in that case.
     fn ineffective_ack(&mut self, msg: MsgId, group: Option<GroupId>, popped: Option<u32>) {
         let run = self.run;
-        let newest = run.ledger.newest_of(msg, run.facts.len());
+        let newest = run.fact_index.newest_of(msg, run.facts.len());
         let mut since = newest.take_while(|index| popped.is_none_or(|popped| *index > popped));
         let found = since.find_map(|index| match run.facts.get(index as usize)?.fact {
             Fact::Pop(PopFact::Acked { group: of, queue, result, .. }) if Some(of) == group => {

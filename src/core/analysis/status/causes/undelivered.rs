@@ -12,7 +12,7 @@ impl Chain<'_, '_> {
     /// Adds the lost packet that carried a popped message, and the network partition responsible.
     pub(super) fn lost_answer(&mut self, msg: MsgId, group: Option<GroupId>) {
         let facts = self.run.facts;
-        let popped = self.run.ledger.newest_of(msg, facts.len()).find(|index| {
+        let popped = self.run.fact_index.newest_of(msg, facts.len()).find(|index| {
             matches!(facts[*index as usize].fact, Fact::Pop(PopFact::Popped { group: of, .. }) if Some(of) == group)
         });
         let Some(popped) = popped.map(|index| index as usize) else { return };
@@ -156,7 +156,7 @@ impl Chain<'_, '_> {
     /// Adds the command that made a proxy reject sends, if the message failed with a gRPC status.
     pub(super) fn refused_send(&mut self, msg: MsgId) {
         let facts = self.run.facts;
-        let failed = self.run.ledger.newest_of(msg, facts.len()).any(|index| {
+        let failed = self.run.fact_index.newest_of(msg, facts.len()).any(|index| {
             matches!(
                 facts[index as usize].fact,
                 Fact::SendFailed { reason: SendFailure::Grpc(_), .. }

@@ -23,7 +23,7 @@ pub(super) fn receiver(
     queue: MessageQueue,
     offset: i64,
 ) -> Option<ClientId> {
-    let history = run.ledger.newest_of(msg, run.facts.len());
+    let history = run.fact_index.newest_of(msg, run.facts.len());
     let mut touched =
         history.filter_map(|i| run.facts.get(i as usize)).filter_map(|r| match r.fact {
             Fact::Pop(PopFact::Received { client, queue: q, offset: o, .. }) => {

@@ -72,7 +72,7 @@ pub(super) fn delivered(
 fn hung_receiver(run: &Run<'_>, key: (GroupId, MessageQueue), offset: i64) -> Option<ClientId> {
     let msg = delivered(run, key, offset)?;
     let is_it = |fact: &Fact| matches!(*fact, Fact::Pop(PopFact::Popped { group, queue, offset: of, .. }) if (group, queue) == key && i64::from(of) == offset);
-    let mut newest = run.ledger.newest_of(msg, run.facts.len());
+    let mut newest = run.fact_index.newest_of(msg, run.facts.len());
     let popped_ms = newest.find_map(|index| {
         let record = run.facts.get(index as usize)?;
         is_it(&record.fact).then_some(record.at_ms)

@@ -43,9 +43,9 @@ pub(crate) fn inspect(
 /// Renders a message's state in each consumer group that subscribes to its topic.
 fn by_group(frame: &Frame, core: &RunData, subject: Subject, texts: PanelText) -> Html {
     let Subject::Message(msg) = subject else { return Html::default() };
-    let ledger = core.ledger();
+    let fact_index = core.fact_index();
     let world = core.world_at(frame.now_ms);
-    let run = Run { world: &world, ..Run::of(&core.session, &ledger) };
+    let run = Run { world: &world, ..Run::of(&core.session, &fact_index) };
     let speaker = Speaker { world: &world, locale: frame.locale };
     let shared = &run.world.shared;
     let topic = shared.message(msg).topic;

@@ -103,11 +103,12 @@ fn scheduled(names: &Names, record: &Record, due_ms: Ms) -> Vec<Line> {
 
 /// Returns a message's latest storage position and retry count, even if it is not on the diagram.
 fn stored(frame: &Frame, core: &RunData, id: MsgId) -> Vec<Line> {
-    let (world, facts, ledger) = (core.session.world(), core.session.facts(), core.ledger());
+    let (world, facts, fact_index) =
+        (core.session.world(), core.session.facts(), core.fact_index());
     let mut lines = Vec::new();
     let topic = world.shared.message(id).topic;
     let place =
-        ledger.places_of(id, facts.len()).find_map(|index| match facts[index as usize].fact {
+        fact_index.places_of(id, facts.len()).find_map(|index| match facts[index as usize].fact {
             Fact::MessageStored { queue, offset, .. } if queue.topic == topic => {
                 Some((queue, i64::from(offset)))
             }

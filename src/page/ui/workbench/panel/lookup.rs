@@ -55,7 +55,7 @@ pub(crate) fn results(frame: &Frame, run: &RunData, search: &Search, on: &Callba
 /// Describes where a message is stored in its own topic, or why it is not there.
 fn location(run: &RunData, speaker: &Speaker<'_>, msg: MsgId) -> String {
     let text = LookupText(speaker.locale);
-    let (facts, index) = (run.session.facts(), run.ledger());
+    let (facts, index) = (run.session.facts(), run.fact_index());
     let places = || index.places_of(msg, facts.len()).map(|place| facts[place as usize].fact);
     let topic = speaker.world.shared.message(msg).topic;
     let stored = places().find_map(|fact| match fact {

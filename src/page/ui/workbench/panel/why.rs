@@ -101,7 +101,7 @@ fn explain(
 ) -> Html {
     let core = frame.core.read();
     let world = core.world_at(frame.now_ms);
-    let index = core.ledger();
+    let index = core.fact_index();
     let run = Run { world: &world, ..Run::of(&core.session, &index) };
 
     let Some(explanation) = about(frame, subject).and_then(|about| why(&run, about)) else {
@@ -196,7 +196,7 @@ pub(crate) struct Summary {
 /// Explains an entity in brief; `None` if it has no explanation.
 pub(crate) fn summary(frame: &Frame, subject: Subject) -> Option<Summary> {
     let core = frame.core.read();
-    let (world, index) = (core.world_at(frame.now_ms), core.ledger());
+    let (world, index) = (core.world_at(frame.now_ms), core.fact_index());
     let run = Run { world: &world, ..Run::of(&core.session, &index) };
     let explanation = why(&run, about(frame, subject)?)?;
     let speaker = Speaker { world: &world, locale: frame.locale };
