@@ -4,7 +4,7 @@ use lockstep_view::actions::{DraftError, Field, MAX_AT_ONCE};
 
 crate::catalogue! {
     /// Texts of manual actions.
-    DeedText;
+    ManualActionText;
     plain {
         send = "Send a message", "发送消息";
         send_short = "Send", "发送";
@@ -83,7 +83,7 @@ crate::catalogue! {
     }
 }
 
-impl DeedText {
+impl ManualActionText {
     /// Returns the validation message for a form error.
     pub fn wrong(self, wrong: DraftError, name: &str) -> String {
         match wrong {

@@ -6,14 +6,14 @@ use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::Speaker;
-use crate::actions::DeedText;
+use crate::actions::ManualActionText;
 use crate::number;
 use crate::replication::ReplicationText;
 
 impl Speaker<'_> {
     /// Returns the menu label of a manual action.
-    pub fn deed(&self, command: &Command) -> String {
-        let text = DeedText(self.locale);
+    pub fn action_label(&self, command: &Command) -> String {
+        let text = ManualActionText(self.locale);
         match command {
             Command::Send { messages, .. } => text.send_next(&self.labels(messages)),
             Command::SendTransaction { message, .. } => {
@@ -52,7 +52,7 @@ impl Speaker<'_> {
 
     /// Returns the label of an action on a broker, proxy, group or scripted consumer.
     fn node_action(&self, command: &Command) -> String {
-        let text = DeedText(self.locale);
+        let text = ManualActionText(self.locale);
         let names = &self.world.shared.names;
         let broker =
             |name: &Option<String>| name.clone().unwrap_or_else(|| names.brokers[0].clone());
@@ -96,7 +96,7 @@ impl Speaker<'_> {
     }
 
     fn pop_action(&self, command: &PopCommand) -> String {
-        let text = DeedText(self.locale);
+        let text = ManualActionText(self.locale);
         match command {
             PopCommand::RunProxy { proxy, up: true } => text.start(proxy),
             PopCommand::RunProxy { proxy, up: false } => text.stop(proxy),

@@ -29,7 +29,7 @@ fn menu_actions_have_distinct_labels() {
             for locale in Locale::ALL {
                 let speaker = Speaker { world: run.world, locale };
                 let formatted: Vec<String> =
-                    all.iter().map(|action| speaker.deed(&action.command)).collect();
+                    all.iter().map(|action| speaker.action_label(&action.command)).collect();
                 let different: BTreeSet<&String> = formatted.iter().collect();
                 assert_eq!(different.len(), formatted.len(), "{name}: {on:?}: {formatted:?}");
                 assert!(
@@ -47,7 +47,7 @@ fn of_consumer(run: &Run<'_>) -> Vec<String> {
     let all =
         available_actions(run, ActionTarget::Subject(Subject::Client(client)), Some(GroupId(0)));
     let speaker = Speaker { world: run.world, locale: Locale::En };
-    all.iter().map(|action| speaker.deed(&action.command)).collect()
+    all.iter().map(|action| speaker.action_label(&action.command)).collect()
 }
 
 #[test]

@@ -129,7 +129,7 @@ fn every_action_can_be_recorded_as_a_scenario_line() {
         found.len(),
         found[..found.len().min(20)].join("\n")
     );
-    assert!(count > 1_000, "{count} deeds");
+    assert!(count > 1_000, "{count} actions");
     for kind in [
         "Send",
         "SendTransaction",

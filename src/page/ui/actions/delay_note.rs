@@ -4,7 +4,7 @@ use lockstep_view::actions::{Draft, Field};
 use yew::prelude::*;
 
 use super::with_run;
-use crate::i18n::actions::DeedText;
+use crate::i18n::actions::ManualActionText;
 use crate::i18n::setup::SetupText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
@@ -20,7 +20,11 @@ pub(super) fn delay_note(frame: &Frame, draft: &Draft, on: &Callback<Msg>) -> Ht
         _ if !may_wait => {
             let onopen = on.reform(|()| Msg::Hands(None));
             let button = html! { <SetupButton class="small" label={text.open_setup()} {onopen} /> };
-            (DeedText(frame.locale).field(Field::Delay), text.no_delay(&draft.topic), button)
+            (
+                ManualActionText(frame.locale).field(Field::Delay),
+                text.no_delay(&draft.topic),
+                button,
+            )
         }
         Some(commands) => {
             let onclick = move |_: MouseEvent| {

@@ -14,7 +14,7 @@ use yew::prelude::*;
 use super::delay_note::delay_note;
 use super::menu::line;
 use super::with_run;
-use crate::i18n::actions::DeedText;
+use crate::i18n::actions::ManualActionText;
 use crate::i18n::sentence::queue_name;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
@@ -46,7 +46,7 @@ struct Offered {
 #[component]
 pub(crate) fn SendForm(props: &Props) -> Html {
     let Props { frame, about, on } = props;
-    let text = DeedText(frame.locale);
+    let text = ManualActionText(frame.locale);
     let form = use_node_ref();
     let draft = use_state(|| with_run(frame, |run, _, _| Draft::new(run, *about)));
     let Some(now) = (*draft).clone() else {
@@ -163,7 +163,7 @@ fn set(draft: &mut Draft, field: Field, value: String) {
 
 /// Renders a labelled select over `names`.
 fn list(
-    text: DeedText,
+    text: ManualActionText,
     field: Field,
     names: &[String],
     value: &str,
@@ -187,7 +187,7 @@ fn list(
 
 /// Renders a text input with its validation error.
 fn input(
-    text: DeedText,
+    text: ManualActionText,
     field: Field,
     value: &str,
     hint: &'static str,

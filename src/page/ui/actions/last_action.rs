@@ -7,7 +7,7 @@ use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::Props;
-use crate::i18n::actions::DeedText;
+use crate::i18n::actions::ManualActionText;
 use crate::i18n::clock;
 use crate::i18n::sentence::Speaker;
 use crate::state::actions::LastAction;
@@ -22,7 +22,7 @@ const DISPLAY_MS: u32 = 8_000;
 #[component]
 pub(crate) fn LastActionNote(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
-    let text = DeedText(frame.locale);
+    let text = ManualActionText(frame.locale);
     {
         let on = on.clone();
         let done = frame.done.as_ref().map(|done| Rc::as_ptr(done) as usize);
@@ -50,7 +50,7 @@ pub(crate) fn LastActionNote(props: &Props) -> Html {
     html! { <div class="done-region" role="status" data-testid="done">{ note }</div> }
 }
 
-fn describe(frame: &Frame, done: &LastAction, text: DeedText) -> String {
+fn describe(frame: &Frame, done: &LastAction, text: ManualActionText) -> String {
     let of = match (done.side, &frame.pair) {
         (Side::Second, Some(pair)) => &pair.second.core,
         _ => &frame.core,

@@ -14,7 +14,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{group, name, with_run};
-use crate::i18n::actions::DeedText;
+use crate::i18n::actions::ManualActionText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::Locale;
 use crate::state::actions::{ActionMenu, MenuKind};
@@ -61,7 +61,7 @@ struct MenuBuilder<'r, 'a> {
 #[component]
 pub(crate) fn Menu(props: &Props) -> Html {
     let Props { frame, action_menu, on } = props;
-    let text = DeedText(frame.locale);
+    let text = ManualActionText(frame.locale);
     let general = !matches!(action_menu.what, MenuKind::To(_));
     let chosen = use_state(|| None::<usize>);
     let hinted = use_state(|| 0_usize);
@@ -202,7 +202,7 @@ impl MenuBuilder<'_, '_> {
 
     fn item(&self, action: &AvailableAction) -> Item {
         Item {
-            label: self.speaker().deed(&action.command),
+            label: self.speaker().action_label(&action.command),
             line: line(self.run, self.at_ms, &action.command),
             msg: Msg::Do(Rc::new([action.command.clone()])),
         }
@@ -212,14 +212,18 @@ impl MenuBuilder<'_, '_> {
     fn send(&self, about: Option<Subject>) -> Item {
         let what = MenuKind::Send(about);
         let msg = Msg::Hands(Some(ActionMenu::of(what)));
-        Item { label: DeedText(self.locale).send_form().to_owned(), line: String::new(), msg }
+        Item {
+            label: ManualActionText(self.locale).send_form().to_owned(),
+            line: String::new(),
+            msg,
+        }
     }
 
     /// Returns the item that undoes the last action.
     fn back(&self) -> Item {
         let last = self.run.journal.last();
         let what = last.map(|(_, command)| self.speaker().command(command)).unwrap_or_default();
-        let label = DeedText(self.locale).take_back_what(&what);
+        let label = ManualActionText(self.locale).take_back_what(&what);
         Item { label, line: String::new(), msg: Msg::TakeBack }
     }
 

@@ -24,7 +24,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::i18n::actions::DeedText;
+use crate::i18n::actions::ManualActionText;
 use crate::i18n::sentence::Speaker;
 use crate::platform::viewport;
 use crate::state::actions::{ActionMenu, MenuKind};
@@ -72,7 +72,7 @@ pub(crate) fn ActionsDialog(props: &Props) -> Html {
     });
     let oncontextmenu = use_callback((), |event: MouseEvent, ()| event.prevent_default());
     let onkeydown = use_callback((), |event: KeyboardEvent, ()| navigate_menu(&event));
-    let text = DeedText(frame.locale);
+    let text = ManualActionText(frame.locale);
     let Some(action_menu) = frame.hands else {
         return html! { <dialog class="hands" ref={dialog} {oncancel} /> };
     };
@@ -118,7 +118,7 @@ fn place(action_menu: &ActionMenu) -> (Classes, Option<String>) {
     (class, Some(format!("--x:{x}px;--y:{y}px")))
 }
 
-fn title(frame: &Frame, action_menu: &ActionMenu, text: DeedText) -> String {
+fn title(frame: &Frame, action_menu: &ActionMenu, text: ManualActionText) -> String {
     match action_menu.what {
         MenuKind::Send(_) => text.send().to_owned(),
         MenuKind::All => text.act().to_owned(),
@@ -143,7 +143,7 @@ fn name(speaker: &Speaker<'_>, on: ActionTarget) -> String {
             Subject::Client(client) => speaker.client(client).to_owned(),
             Subject::Producer(producer) => speaker.producer(producer).to_owned(),
             Subject::MessageGroup(series) => names.series[series.index()].name.clone(),
-            Subject::Level(level) => DeedText(speaker.locale).level(level),
+            Subject::Level(level) => ManualActionText(speaker.locale).level(level),
         },
     }
 }

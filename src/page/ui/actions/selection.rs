@@ -6,7 +6,7 @@ use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, Av
 use yew::prelude::*;
 
 use super::{group, name, with_run};
-use crate::i18n::actions::DeedText;
+use crate::i18n::actions::ManualActionText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::setup::SetupText;
 use crate::state::actions::{ActionMenu, MenuKind};
@@ -31,8 +31,9 @@ pub(crate) fn TargetActions(TargetProps { frame, target, on }: &TargetProps) -> 
         with_run(frame, |run, _, _| {
             let speaker = Speaker { world: run.world, locale: frame.locale };
             let actions = shortlist(&available_actions(run, target, group(frame)));
-            let buttons =
-                actions.into_iter().map(|action| (speaker.deed(&action.command), action.command));
+            let buttons = actions
+                .into_iter()
+                .map(|action| (speaker.action_label(&action.command), action.command));
             (name(&speaker, target), buttons.collect::<Vec<_>>())
         })
     });
@@ -41,7 +42,7 @@ pub(crate) fn TargetActions(TargetProps { frame, target, on }: &TargetProps) -> 
     let press = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
 
     html! {
-        <div class="selection-actions" role="group" aria-label={DeedText(frame.locale).title(name)}>
+        <div class="selection-actions" role="group" aria-label={ManualActionText(frame.locale).title(name)}>
             { for buttons.iter().map(|(label, command)| html! {
                 <button key={label.clone()} class="button small" onclick={press(Msg::Do(Rc::new([command.clone()])))}>{ label.clone() }</button>
             }) }

@@ -5,7 +5,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::super::prose::producer_name;
-use crate::i18n::actions::DeedText;
+use crate::i18n::actions::ManualActionText;
 use crate::i18n::sentence::Speaker;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
@@ -24,7 +24,7 @@ pub(super) fn action_label(frame: &Frame, board: &Board, control: &Control) -> O
     let second = Label { number: next.number.saturating_add(1), ..next.clone() };
 
     Some(match style {
-        SendStyle::Level(_) => DeedText(frame.locale).send_next(&next.to_string()),
+        SendStyle::Level(_) => ManualActionText(frame.locale).send_next(&next.to_string()),
         SendStyle::Tagged => text.send_tagged(next, TAG),
         SendStyle::SlowBefore(other) if other == producer => text.send_slowly(next, &second),
         SendStyle::SlowBefore(other) => {
@@ -59,7 +59,7 @@ fn command_label(frame: &Frame, command: &Command) -> String {
         Command::UpdateTopic { read_queues, write_queues, .. } => {
             text.read_and_write(read_queues, write_queues)
         }
-        other => Speaker { world, locale: frame.locale }.deed(&other),
+        other => Speaker { world, locale: frame.locale }.action_label(&other),
     }
 }
 

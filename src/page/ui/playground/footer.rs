@@ -9,7 +9,7 @@ use super::super::prose::with_code;
 use super::fixes::{details_button, use_fixes};
 use super::sending::{order_button, producer_button, Sending};
 use super::timeline::Timeline;
-use crate::i18n::actions::DeedText;
+use crate::i18n::actions::ManualActionText;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::LiveText;
 use crate::i18n::number;
@@ -210,7 +210,7 @@ fn transport(
     let undo = if playground.report.fix.is_some() {
         FixText(frame.locale).undo_fix()
     } else {
-        DeedText(frame.locale).take_back()
+        ManualActionText(frame.locale).take_back()
     };
     let skip_name = LiveText(frame.locale).skip_wait();
     let reset = LiveText(frame.locale).reset();

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::super::prose::with_code;
 use super::Props;
-use crate::i18n::actions::DeedText;
+use crate::i18n::actions::ManualActionText;
 use crate::state::msg::Msg;
 use crate::state::playground::context::{use_playground, Request};
 use crate::state::playground::Notice;
@@ -22,7 +22,8 @@ pub(super) fn PlaygroundNotice(Props { frame, on }: &Props) -> Html {
     let playground = use_playground().unwrap_or_default();
     let text = ControlText(frame.locale);
 
-    let undo = (DeedText(frame.locale).take_back().to_owned(), on.reform(|_| Msg::TakeBack));
+    let undo =
+        (ManualActionText(frame.locale).take_back().to_owned(), on.reform(|_| Msg::TakeBack));
     let content = match &playground.notice {
         Some(Notice::NotCarriedOver(all)) => Some((differences(all, text), Some(undo))),
         Some(Notice::FutureReplaced) => Some((text.future_replaced().to_owned(), Some(undo))),

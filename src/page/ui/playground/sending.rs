@@ -9,7 +9,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::super::prose::producer_name;
-use crate::i18n::actions::DeedText;
+use crate::i18n::actions::ManualActionText;
 use crate::i18n::live::LiveText;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
@@ -49,7 +49,7 @@ pub(super) fn order_button(frame: &Frame, playground: &Playground, order: &Order
         Some(event) => format!("{label} {}", event.get(language)),
         None => label.clone(),
     };
-    let mut name = format!("{} {title}", DeedText(frame.locale).send_next(&message));
+    let mut name = format!("{} {title}", ManualActionText(frame.locale).send_next(&message));
 
     let has_others =
         playground.report.board.orders.iter().any(|other| other.producer != order.producer);
@@ -106,7 +106,7 @@ pub(super) fn Sending(Props { frame, children }: &Props) -> Html {
         <div class="playground-sending">
             { children.clone() }
             <button class="button playground-new" hidden={!board.allowed.has(PlaygroundControl::NewOrder)} aria-disabled={new_order.is_none().to_string()} onclick={new_order}>{ icon(Icon::Plus) }{ text.new_order() }</button>
-            <div hidden={!board.allowed.has(PlaygroundControl::Delay)}>if !board.delays_ms.is_empty() { <Select class="framed" label={DeedText(frame.locale).delay()} {choices} {onchoose} /> }</div>
+            <div hidden={!board.allowed.has(PlaygroundControl::Delay)}>if !board.delays_ms.is_empty() { <Select class="framed" label={ManualActionText(frame.locale).delay()} {choices} {onchoose} /> }</div>
             <div hidden={!board.allowed.has(PlaygroundControl::Traffic)}>if let Some(per_second) = board.traffic { <Traffic {per_second} frame={frame.clone()} /> }</div>
         </div>
     }

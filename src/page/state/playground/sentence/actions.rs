@@ -21,7 +21,7 @@ impl Writer<'_> {
         let text = self.text;
         let words = self.words;
         let labels = || self.list(board::labels(command).map(ToString::to_string).collect());
-        let generic = || text.action(&self.speaker.deed(command));
+        let generic = || text.action(&self.speaker.action_label(command));
 
         match command {
             Command::Send { .. } if !is_routine(command) => text.sent_delayed(&labels()),
