@@ -27,8 +27,8 @@ pub enum Cause {
     CommittedLate { msg: MsgId },
     /// Delivery delays determine the order of a message group.
     Delays { series: MessageGroupId },
-    /// The order of a message group was violated; `guilt` is the root cause.
-    Broken { guilt: RootCause, series: MessageGroupId },
+    /// The order of a message group was violated.
+    Broken { root_cause: RootCause, series: MessageGroupId },
     /// Two consumers processed one queue at the same time.
     TwoOwners { from: ClientId, by: ClientId },
     /// A consumer acknowledges before processing is done, as when it passes work to other threads.

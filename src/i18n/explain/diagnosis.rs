@@ -183,7 +183,7 @@ impl Speaker<'_> {
     }
 
     /// Describes the root cause of a violation.
-    pub fn guilt(&self, root_cause: &RootCause) -> String {
+    pub fn root_cause(&self, root_cause: &RootCause) -> String {
         let text = RootCauseText(self.locale);
         match *root_cause {
             RootCause::RoundRobin { producer } => text.round_robin(self.producer(producer)),
@@ -232,8 +232,8 @@ impl Speaker<'_> {
             Cause::CommittedLate { msg: m } => text.committed_late(&msg(m)),
             Cause::SentLate { msg: m } => text.sent_late(&msg(m)),
             Cause::Delays { series } => text.delays(self.series(series)),
-            Cause::Broken { guilt: ref root_cause, series } => {
-                text.broken(self.series(series), &self.guilt(root_cause))
+            Cause::Broken { ref root_cause, series } => {
+                text.broken(self.series(series), &self.root_cause(root_cause))
             }
             Cause::TwoOwners { from, by } => {
                 text.two_owners(self.client(by), &self.earlier_client(from, by))

@@ -12,7 +12,7 @@ crate::catalogue! {
     plain {
         upwards = "Read from the bottom up: each event caused the one above it.", "请从下往上阅读：每个事件都是其上方事件的起因。";
         two_met = "This violation results from two chains of events. Breaking either chain prevents it.", "该问题由两条因果链共同导致，消除任意一条即可避免。";
-        guilty = "root cause", "根本原因";
+        root_cause = "root cause", "根本原因";
     }
     with {
         order_handled(later: &str, earlier: &str) = "Processing of {later} started before {earlier} was fully processed.", "{earlier} 尚未处理完成，{later} 就已开始处理。";

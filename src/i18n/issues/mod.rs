@@ -175,8 +175,8 @@ impl Speaker<'_> {
 
         match problem {
             // The heading counts the messages, so one message group adds nothing.
-            Cause::Broken { guilt: root_cause, .. } if issue.example.is_some() => {
-                return self.guilt(&root_cause)
+            Cause::Broken { root_cause, .. } if issue.example.is_some() => {
+                return self.root_cause(&root_cause)
             }
             // The retry limit was never reached.
             Cause::Poison { msg, failures, .. } if issue.has_recovered() => {

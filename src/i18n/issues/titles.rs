@@ -147,7 +147,7 @@ pub(super) fn title(issue: &Finding, locale: Locale) -> &'static str {
         cause_titles(locale).find(|(of, _)| *of == code).map_or("", |(_, title)| title)
     };
     let specific = match issue.cause {
-        Cause::Broken { guilt: root_cause, .. } => Some(of_root_cause(root_cause)),
+        Cause::Broken { root_cause, .. } => Some(of_root_cause(root_cause)),
         Cause::DeadOwner { member: true, .. } => return of_code("member-not-removed"),
         Cause::Held { by, .. } => Some(of_stall(by)),
         Cause::Stands { reason, .. } | Cause::Status { reason, .. } => match reason {

@@ -102,7 +102,7 @@ at 5s s1 acks everything
 run until 60s
 ";
     let predicate = |f: &Finding| {
-        matches!(f.cause, Cause::Broken { guilt: RootCause::UnorderedGroup { .. }, .. })
+        matches!(f.cause, Cause::Broken { root_cause: RootCause::UnorderedGroup { .. }, .. })
     };
     for text in [push, simple] {
         let later = "at 20s billing consume-message-orderly on\n";

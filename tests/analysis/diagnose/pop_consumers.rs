@@ -60,11 +60,11 @@ run until 60s
 #[test]
 fn sequential_loop_is_not_reported_as_holding_several_messages() {
     let came_back =
-        |p: &Cause| matches!(p, Cause::Broken { guilt: RootCause::CameBack { .. }, .. });
+        |p: &Cause| matches!(p, Cause::Broken { root_cause: RootCause::CameBack { .. }, .. });
     assert!(has(LOOP, came_back), "{:?}", findings(LOOP));
     assert!(!has(LOOP, |p| matches!(
         p,
-        Cause::Broken { guilt: RootCause::Application { .. }, .. }
+        Cause::Broken { root_cause: RootCause::Application { .. }, .. }
     )));
     let one = find(LOOP, |f| came_back(&f.cause));
     let healed = with(LOOP, &one.repairs()[0]);

@@ -29,7 +29,7 @@ fn root_cause(text: &str) -> RootCause {
     let predicate = |p: &Cause| matches!(p, Cause::Broken { .. } | Cause::SeveralProducers { .. });
     let found = findings(text).into_iter().filter(|f| predicate(&f.cause));
     let mut root_causes = found.filter_map(|f| match f.cause {
-        Cause::Broken { guilt: root_cause, .. } => Some(root_cause),
+        Cause::Broken { root_cause, .. } => Some(root_cause),
         _ => None,
     });
     root_causes.next().unwrap_or_else(|| panic!("{text}{:?}", findings(text)))
@@ -42,7 +42,7 @@ fn broker_added_before_the_first_send_is_not_a_cause() {
         assert!(matches!(root_cause(text), RootCause::DifferentChoice { .. }), "{text}");
     }
     let found = find(TWO, |f| {
-        matches!(f.cause, Cause::Broken { guilt: RootCause::DifferentChoice { .. }, .. })
+        matches!(f.cause, Cause::Broken { root_cause: RootCause::DifferentChoice { .. }, .. })
     });
     let [repair] = &found.repairs()[..] else { panic!("{found:?}") };
     assert!(with(TWO, repair).violations().is_empty());

@@ -17,7 +17,7 @@ fn explained(text: &str) -> Vec<Option<RootCause>> {
     let all = breaches.filter(|(_, breach)| breach.earlier.is_some()).map(|(violation, breach)| {
         assert!(violation_report(&session, &index, &breach).is_some());
         let one = explain(&Run::of(&session, &index), violation)?;
-        Some(one.guilt)
+        Some(one.root_cause)
     });
     all.collect()
 }

@@ -83,7 +83,7 @@ fn violation_names_the_pair_and_the_root_cause() {
         let got = (
             broke.earlier.map(label).unwrap_or_default(),
             label(broke.later),
-            word(&format!("{:?}", broke.guilt)),
+            word(&format!("{:?}", broke.root_cause)),
             word(&format!("{:?}", session.facts()[broke.step as usize].fact)),
         );
         match expected {

@@ -191,7 +191,7 @@ run      until 60s
 /// The problem's variant name; for an order violation, that of its root cause.
 pub(crate) fn word(problem: &Cause) -> String {
     let debug = match problem {
-        Cause::Broken { guilt: root_cause, .. } => format!("{root_cause:?}"),
+        Cause::Broken { root_cause, .. } => format!("{root_cause:?}"),
         other => format!("{other:?}"),
     };
     debug.split([' ', '{']).next().unwrap().to_owned()

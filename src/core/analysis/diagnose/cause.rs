@@ -116,20 +116,17 @@ impl Key {
             Cause::BeginsBehind { group, .. } => {
                 return Self::Numbered(cause.code(), ownership::is_grpc(world, group).into())
             }
-            Cause::Broken { guilt: RootCause::TakenOver { .. }, .. } | Cause::TwoOwners { .. } => {
-                "queue-reassigned"
-            }
-            Cause::Broken { guilt: RootCause::ToRetryTopic { .. }, .. } => "retry-loop",
-            Cause::Broken { guilt: RootCause::Reset { .. }, .. } => "skipped-by-reset",
-            Cause::Broken { guilt: RootCause::SentBack { group }, .. } => {
+            Cause::Broken { root_cause: RootCause::TakenOver { .. }, .. }
+            | Cause::TwoOwners { .. } => "queue-reassigned",
+            Cause::Broken { root_cause: RootCause::ToRetryTopic { .. }, .. } => "retry-loop",
+            Cause::Broken { root_cause: RootCause::Reset { .. }, .. } => "skipped-by-reset",
+            Cause::Broken { root_cause: RootCause::SentBack { group }, .. } => {
                 return Self::Order(discriminant(&RootCause::ConcurrentListener { group }))
             }
-            Cause::Broken { guilt: RootCause::CameBack { group }, .. } => {
+            Cause::Broken { root_cause: RootCause::CameBack { group }, .. } => {
                 return Self::Order(discriminant(&RootCause::UnorderedGroup { group }))
             }
-            Cause::Broken { guilt: root_cause, .. } => {
-                return Self::Order(discriminant(&root_cause))
-            }
+            Cause::Broken { root_cause, .. } => return Self::Order(discriminant(&root_cause)),
             Cause::Held { by, .. } => return Self::Held(discriminant(&by)),
             Cause::Stands { reason, .. } => return Self::of_status(&reason),
             Cause::TypeMismatch { topic, producer } => {

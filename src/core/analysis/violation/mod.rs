@@ -28,7 +28,7 @@ pub struct ViolationExplanation {
     /// The message that was started too early.
     pub later: MsgId,
     /// The root cause.
-    pub guilt: RootCause,
+    pub root_cause: RootCause,
     /// Index of the fact at which the root cause took effect.
     pub step: u32,
     /// The rule involved.
@@ -90,7 +90,7 @@ fn explanation(
         violation: *violation,
         earlier,
         later,
-        guilt: root_cause,
+        root_cause,
         step,
         rule: root_cause.rule(),
         earlier_causes: earlier.map(|msg| chain(&before, msg, group, step)).unwrap_or_default(),

@@ -44,7 +44,7 @@ pub fn violation_report(
     if let Some(explanation) = checked.and_then(|violation| explain(&run, violation)) {
         let problem = match explanation.violation.broken {
             ViolationKind::Order { series, .. } => {
-                Cause::Broken { guilt: explanation.guilt, series }
+                Cause::Broken { root_cause: explanation.root_cause, series }
             }
             ViolationKind::TwoOwners { first, second, .. } => {
                 Cause::TwoOwners { from: first, by: second }
@@ -153,7 +153,7 @@ fn blame(
         (_, Some(group), Some(earlier)) => match overtaken(run, breach, group, earlier) {
             Some((root_cause, step)) => {
                 let series = run.world.shared.message(earlier).series;
-                (Some(Cause::Broken { guilt: root_cause, series }), root_cause.rule(), Some(step))
+                (Some(Cause::Broken { root_cause, series }), root_cause.rule(), Some(step))
             }
             None => (None, ordering_rule(run, group, [earlier, breach.msg]), None),
         },

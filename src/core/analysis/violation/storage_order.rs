@@ -20,10 +20,7 @@ pub(super) fn problem(run: &Run<'_>, earlier: MsgId, later: MsgId) -> (Option<Ca
     if first.1 != second.1 {
         let root_cause = scattered(run, (earlier, later), (first.0, second.0));
         let series = run.world.shared.message(earlier).series;
-        return (
-            root_cause.map(|root_cause| Cause::Broken { guilt: root_cause, series }),
-            Rule::Routing,
-        );
+        return (root_cause.map(|root_cause| Cause::Broken { root_cause, series }), Rule::Routing);
     }
     (inversion(run, earlier, later), Rule::SendInTurn)
 }

@@ -66,7 +66,7 @@ impl Why {
         let diagnosed = issue.and_then(|issue| match issue.cause {
             Cause::Unknown => None,
             // The issue's example may be in another message group than the sentence's.
-            Cause::Broken { guilt, .. } => Some(explainer.speaker.guilt(&guilt)),
+            Cause::Broken { root_cause, .. } => Some(explainer.speaker.root_cause(&root_cause)),
             _ => Some(explainer.speaker.issue_cause(issue)),
         });
         let (cause, lesson) = match *consequence {

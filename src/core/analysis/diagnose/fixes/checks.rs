@@ -33,7 +33,7 @@ impl Scope<'_> {
         match cause {
             Cause::OffsetRewound { .. }
             | Cause::SkippedByReset { .. }
-            | Cause::Broken { guilt: RootCause::Reset { .. }, .. } => remove(
+            | Cause::Broken { root_cause: RootCause::Reset { .. }, .. } => remove(
                 &|c| matches!(c, Command::ResetOffset { group, .. } if self.has_group(group)),
             ),
             Cause::DiskLost { .. } => {
@@ -46,7 +46,7 @@ impl Scope<'_> {
             Cause::DelayLevelsChanged | Cause::Stands { reason: Reason::Stranded { .. }, .. } => {
                 remove(&|c| matches!(c, Command::SetDelayLevels { .. }))
             }
-            Cause::Broken { guilt: RootCause::QueuesChanged { .. }, .. } => {
+            Cause::Broken { root_cause: RootCause::QueuesChanged { .. }, .. } => {
                 remove(&|c| matches!(c, Command::UpdateTopic { .. }))
             }
             Cause::AnswersEarly { .. } => {
@@ -66,7 +66,7 @@ impl Scope<'_> {
             | Cause::GivenUp { .. }
             | Cause::GoesRound { .. }
             | Cause::RollsBack { .. }
-            | Cause::Broken { guilt: RootCause::ToRetryTopic { .. }, .. } => {
+            | Cause::Broken { root_cause: RootCause::ToRetryTopic { .. }, .. } => {
                 self.without_failures()
             }
             Cause::Lost { .. } => {
@@ -149,14 +149,16 @@ pub(in crate::diagnose) fn right_setting(
         Cause::UnlockDelayed { .. } | Cause::UnlockAbandoned { .. } => RemedyKind::HandoverDelays,
         Cause::NotCommitted { .. } => RemedyKind::AutoCommit,
         cause => match cause {
-            Cause::Broken { guilt: RootCause::QueuesChanged { .. }, .. } => {
+            Cause::Broken { root_cause: RootCause::QueuesChanged { .. }, .. } => {
                 return Scope::new(observer, bucket).checks(cause).pop()
             }
-            Cause::Broken { guilt: RootCause::BrokersChanged { .. }, .. } => {
+            Cause::Broken { root_cause: RootCause::BrokersChanged { .. }, .. } => {
                 return without_outages(&observer.run)
             }
-            Cause::Broken { guilt: RootCause::RoundRobin { .. }, .. } => RemedyKind::HashSelector,
-            Cause::Broken { guilt: RootCause::ConcurrentListener { .. }, .. } => {
+            Cause::Broken { root_cause: RootCause::RoundRobin { .. }, .. } => {
+                RemedyKind::HashSelector
+            }
+            Cause::Broken { root_cause: RootCause::ConcurrentListener { .. }, .. } => {
                 RemedyKind::OrderlyListener
             }
             Cause::Uncommitted { .. }

@@ -68,7 +68,7 @@ pub(super) fn in_listener(case: &Case<'_>) -> Option<Attribution> {
         RootCause::Reset { group } => (Symptom::PassedAfterFailure, Some(Missing::NoReset(group))),
         RootCause::ToRetryTopic { .. } => (Symptom::PassedAfterFailure, None),
     };
-    let problem = Cause::Broken { guilt: root_cause, series: shared.message(case.one.msg).series };
+    let problem = Cause::Broken { root_cause, series: shared.message(case.one.msg).series };
     Some(Attribution::in_category(symptom, problem, []).advising(advice).ranked(2))
 }
 

@@ -65,7 +65,7 @@ fn chain(
     (msg, facts): (MsgId, &[CausalFact]),
     on: &Callback<Msg>,
 ) -> Html {
-    let root_cause_label = BrokenText(speaker.locale).guilty();
+    let root_cause_label = BrokenText(speaker.locale).root_cause();
     let cards = facts.iter().filter_map(|cause| {
         let step = step(core, speaker, cause.fact, on)?;
         let is_root_cause = cause.fact == violation.story.step;

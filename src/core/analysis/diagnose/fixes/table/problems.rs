@@ -109,7 +109,7 @@ impl Scope<'_> {
     pub(super) fn for_topic_problem(&self, problem: Cause) -> Vec<Candidate> {
         let run = self.run;
         match problem {
-            Cause::Broken { guilt: root_cause, .. } => self.for_root_cause(root_cause),
+            Cause::Broken { root_cause, .. } => self.for_root_cause(root_cause),
             Cause::Lost { .. } => {
                 let deletes = |(_, fact): (u32, Fact)| {
                     matches!(
