@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_analysis::diagnose::{Diagnosis, SymptomKind};
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, SeriesId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
@@ -26,7 +26,7 @@ pub(super) struct Anomalies {
     /// The position of each message in storage order.
     ranks: BTreeMap<MsgId, usize>,
     started: BTreeSet<(GroupId, MsgId)>,
-    highest_started: BTreeMap<(GroupId, MessageGroupId), usize>,
+    highest_started: BTreeMap<(GroupId, SeriesId), usize>,
     processed: BTreeSet<(GroupId, MsgId)>,
     /// POP deliveries to a consumer, less its successful calls.
     unprocessed: BTreeMap<(ClientId, MsgId), i32>,
@@ -40,7 +40,7 @@ impl Anomalies {
         &mut self,
         fact: &Fact,
         group: impl Fn(ClientId) -> GroupId,
-        series: impl Fn(MsgId) -> MessageGroupId,
+        series: impl Fn(MsgId) -> SeriesId,
     ) {
         match *fact {
             Fact::MessageStored { msg, .. } => {

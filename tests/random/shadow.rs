@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, SeriesId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 use lockstep_sim::protocol::pop::{AckResult, PopFact};
@@ -99,7 +99,7 @@ impl Shadow {
         event: u32,
         fact: &Fact,
         group: impl Fn(ClientId) -> GroupId,
-        series: impl Fn(MsgId) -> MessageGroupId,
+        series: impl Fn(MsgId) -> SeriesId,
     ) -> Result<(), String> {
         self.anomalies.observe(fact, &group, &series);
         match *fact {
@@ -172,7 +172,7 @@ impl Shadow {
         (group, client): (GroupId, ClientId),
         queue: MessageQueue,
         offset: u32,
-        series: impl Fn(MsgId) -> MessageGroupId,
+        series: impl Fn(MsgId) -> SeriesId,
     ) -> Result<(), String> {
         let habits = self.habits[group.index()];
         let list = self.queues.get(&queue).cloned().unwrap_or_default();

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use lockstep_analysis::explain::{reason, Reason, Run, SkippedBy};
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::processed::{Entry, Mark, Processed, Row};
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, MsgId, TopicId};
+use lockstep_sim::base::ids::{GroupId, MsgId, SeriesId, TopicId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::ViolationKind;
@@ -19,7 +19,7 @@ use crate::support::{each, program};
 /// Number of earlier positions at which each run is checked.
 const POSITIONS: u32 = 24;
 
-type Stream = (MessageGroupId, TopicId);
+type Stream = (SeriesId, TopicId);
 
 fn stream(world: &World, msg: MsgId) -> Stream {
     let message = world.shared.message(msg);
@@ -80,7 +80,7 @@ fn row_faults(world: &World, row: &Row) -> Vec<String> {
     let mut first_entries = BTreeSet::new();
     let firsts: Vec<&Entry> =
         row.entries.iter().filter(|of| first_entries.insert(of.msg)).collect();
-    let mut lowest_later: Option<(MessageGroupId, u32)> = None;
+    let mut lowest_later: Option<(SeriesId, u32)> = None;
     for entry in firsts.into_iter().rev().filter(is_first_success) {
         let (message, label) = (world.shared.message(entry.msg), world.shared.label(entry.msg));
         let own = (message.series, message.number);

@@ -1,7 +1,7 @@
 //! The causes that diagnoses and violation reports name.
 
 use lockstep_sim::base::ids::{
-    BrokerId, ClientId, GroupId, MessageGroupId, Ms, MsgId, Party, ProducerId, TopicId,
+    BrokerId, ClientId, GroupId, Ms, MsgId, Party, ProducerId, SeriesId, TopicId,
 };
 use lockstep_sim::protocol::fact::{Decision, SendFailure, SendStatus};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
@@ -16,9 +16,9 @@ use crate::status::{FailoverObstacle, Reason, Undone};
 #[rustfmt::skip]
 pub enum Cause {
     /// Several producers send messages of one message group.
-    SeveralProducers { series: MessageGroupId },
+    SeveralProducers { series: SeriesId },
     /// Several threads of a producer send messages of one message group.
-    SeveralThreads { series: MessageGroupId, producer: ProducerId },
+    SeveralThreads { series: SeriesId, producer: ProducerId },
     /// A producer sends asynchronously.
     AsyncSends { producer: ProducerId },
     /// A message was resent after later ones, or sent in the wrong order.
@@ -26,9 +26,9 @@ pub enum Cause {
     /// A half message was stored in order, but its transaction was committed after later messages.
     CommittedLate { msg: MsgId },
     /// Delivery delays determine the order of a message group.
-    Delays { series: MessageGroupId },
+    Delays { series: SeriesId },
     /// The order of a message group was violated.
-    Broken { root_cause: RootCause, series: MessageGroupId },
+    Broken { root_cause: RootCause, series: SeriesId },
     /// Two consumers processed one queue at the same time.
     TwoOwners { from: ClientId, by: ClientId },
     /// A consumer acknowledges before processing is done, as when it passes work to other threads.
@@ -44,7 +44,7 @@ pub enum Cause {
     /// The message groups map to only `used` of the `queues` queues.
     FewQueues { topic: TopicId, used: u16, queues: u16 },
     /// One message group accounts for `percent` percent of the traffic.
-    HotGroup { series: MessageGroupId, percent: u32 },
+    HotGroup { series: SeriesId, percent: u32 },
     /// A poison message fails repeatedly and blocks its queue. `limit` is the maximum number of
     /// attempts; `None` means unlimited.
     Poison { msg: MsgId, group: GroupId, failures: u32, limit: Option<u32> },

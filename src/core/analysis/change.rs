@@ -1,6 +1,6 @@
 //! Types for counterfactuals: a change to a run and its intended effect.
 
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId, SeriesId};
 use lockstep_sim::model::{Blocking, Version};
 use lockstep_sim::protocol::command::Command;
 use std::collections::BTreeMap;
@@ -103,7 +103,7 @@ pub enum Effect {
     /// The order of a message group is preserved.
     OrderKept {
         /// Message group.
-        series: MessageGroupId,
+        series: SeriesId,
         /// Consumer group.
         group: GroupId,
     },

@@ -1,6 +1,6 @@
 //! Search in the event log by message key, tag, message group, node or message name, and free text.
 
-use lockstep_sim::base::ids::{MessageGroupId, MsgId};
+use lockstep_sim::base::ids::{MsgId, SeriesId};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::runtime::names::Names;
@@ -16,7 +16,7 @@ pub struct Search {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Term {
     lower_case: String,
-    group: Option<MessageGroupId>,
+    group: Option<SeriesId>,
     key: Option<usize>,
     tag: Option<usize>,
     /// Whether it is a key, a tag or a message group key.
@@ -33,7 +33,7 @@ impl Term {
             names.series.iter().position(|s| s.name == word).into_iter().chain(by_key).min();
         Self {
             lower_case: word.to_lowercase(),
-            group: group.map(|index| MessageGroupId(index as u16)),
+            group: group.map(|index| SeriesId(index as u16)),
             key,
             tag,
             is_lookup: key.or(tag).or(by_key).is_some(),

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, MsgId, TopicId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, SeriesId, TopicId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::nodes::consumer::status::Status;
@@ -99,7 +99,7 @@ struct Track {
     entries: Vec<(u32, MsgId, bool)>,
     /// Index of each message in `entries`.
     positions: BTreeMap<MsgId, usize>,
-    newest: BTreeMap<MessageGroupId, MsgId>,
+    newest: BTreeMap<SeriesId, MsgId>,
     first_reordered: Option<usize>,
 }
 

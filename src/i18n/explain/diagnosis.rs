@@ -17,7 +17,7 @@ use lockstep_analysis::violation::RootCause;
 use lockstep_sim::base::code::Code;
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::base::ids::Party;
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, ProducerId};
+use lockstep_sim::base::ids::{GroupId, ProducerId, SeriesId};
 use lockstep_sim::model::Blocking;
 use lockstep_sim::model::Version;
 use lockstep_sim::nodes::consumer::process::Process;
@@ -158,7 +158,7 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    fn series(&self, series: MessageGroupId) -> &str {
+    fn series(&self, series: SeriesId) -> &str {
         let series = &self.world.shared.names.series[series.index()];
         series.key.as_deref().unwrap_or(&series.name)
     }

@@ -131,7 +131,7 @@ impl Speaker<'_> {
     /// Describes a missing precondition of a guarantee.
     pub fn missing(&self, missing: &Missing) -> String {
         let text = GuaranteeText(self.locale);
-        let series = |id: lockstep_sim::base::ids::MessageGroupId| {
+        let series = |id: lockstep_sim::base::ids::SeriesId| {
             let series = &self.world.shared.names.series[id.index()];
             series.key.clone().unwrap_or_else(|| series.name.clone())
         };

@@ -1,7 +1,7 @@
 //! Clauses that state why a configuration does not provide a guarantee.
 
 use lockstep_analysis::guarantee::{can_await_termination, Missing};
-use lockstep_sim::base::ids::MessageGroupId;
+use lockstep_sim::base::ids::SeriesId;
 
 use crate::sentence::Speaker;
 
@@ -45,7 +45,7 @@ impl Speaker<'_> {
     /// States a missing precondition as a clause.
     pub(super) fn unmet(&self, missing: Missing) -> String {
         let (text, shared) = (UnmetText(self.locale), &self.world.shared);
-        let series = |id: MessageGroupId| {
+        let series = |id: SeriesId| {
             let series = &shared.names.series[id.index()];
             series.key.as_deref().unwrap_or(&series.name)
         };

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use lockstep_sim::base::hash::StableHasher;
 use lockstep_sim::base::ids::{
-    BrokerId, ClientId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
+    BrokerId, ClientId, MessageQueue, Ms, MsgId, ProducerId, SeriesId, TopicId,
 };
 use lockstep_sim::world::subject::Subject;
 use yew::Callback;
@@ -169,7 +169,7 @@ pub(super) fn word(subject: Subject) -> String {
         Subject::Lock(of) => queue('l', of),
         Subject::Client(ClientId(id)) => format!("c {id}"),
         Subject::Producer(ProducerId(id)) => format!("p {id}"),
-        Subject::MessageGroup(MessageGroupId(id)) => format!("g {id}"),
+        Subject::MessageGroup(SeriesId(id)) => format!("g {id}"),
         Subject::Level(level) => format!("d {level}"),
     }
 }
@@ -191,7 +191,7 @@ pub(super) fn subject(word: &str) -> Option<Subject> {
         "l" => Subject::Lock(queue()?),
         "c" => Subject::Client(ClientId(short()?)),
         "p" => Subject::Producer(ProducerId(short()?)),
-        "g" => Subject::MessageGroup(MessageGroupId(short()?)),
+        "g" => Subject::MessageGroup(SeriesId(short()?)),
         "d" => Subject::Level(id.try_into().ok()?),
         _ => return None,
     })

@@ -1,7 +1,7 @@
 //! SVG helpers: number formatting, path data and `data-subject` attributes.
 
 use lockstep_sim::base::ids::{
-    BrokerId, ClientId, MessageGroupId, MessageQueue, MsgId, ProducerId, TopicId,
+    BrokerId, ClientId, MessageQueue, MsgId, ProducerId, SeriesId, TopicId,
 };
 use lockstep_sim::world::subject::Subject;
 
@@ -197,7 +197,7 @@ pub(crate) fn subject_of(id: &str) -> Option<Subject> {
         "m" => Subject::Message(MsgId(rest.parse().ok()?)),
         "c" => Subject::Client(ClientId(rest.parse().ok()?)),
         "p" => Subject::Producer(ProducerId(rest.parse().ok()?)),
-        "g" => Subject::MessageGroup(MessageGroupId(rest.parse().ok()?)),
+        "g" => Subject::MessageGroup(SeriesId(rest.parse().ok()?)),
         "l" => Subject::Level(rest.parse().ok()?),
         "q" => Subject::Queue(queue_of(rest)?),
         "k" => Subject::Lock(queue_of(rest)?),
@@ -227,7 +227,7 @@ mod tests {
             Subject::Lock(queue),
             Subject::Client(ClientId(1)),
             Subject::Producer(ProducerId(0)),
-            Subject::MessageGroup(MessageGroupId(3)),
+            Subject::MessageGroup(SeriesId(3)),
             Subject::Level(18),
         ] {
             assert_eq!(subject_of(&subject_id(subject)), Some(subject));

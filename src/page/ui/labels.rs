@@ -1,6 +1,6 @@
 //! Recognition, colouring and rendering of message labels such as `A2` in prose.
 
-use lockstep_sim::base::ids::MessageGroupId;
+use lockstep_sim::base::ids::SeriesId;
 use lockstep_sim::runtime::names::Names;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::diagram;
@@ -39,7 +39,7 @@ pub(crate) fn split(word: &str) -> Option<(&str, u32)> {
 /// Returns the colour of a label's series, or `None` if the run has no such series.
 pub(crate) fn hue(names: &Names, word: &str) -> Option<Hue> {
     let (series, _) = split(word)?;
-    let id: MessageGroupId = names.series(series)?;
+    let id: SeriesId = names.series(series)?;
     Some(Hue(diagram::hue(names, id)))
 }
 

@@ -1,7 +1,7 @@
 //! Caption text, in which a message is a chip in its colour.
 
-use lockstep_sim::base::ids::MessageGroupId;
 use lockstep_sim::base::ids::ProducerId;
+use lockstep_sim::base::ids::SeriesId;
 use lockstep_view::diagram::hue;
 use yew::prelude::*;
 
@@ -77,7 +77,7 @@ pub(crate) fn label_hue(frame: &Frame, label: &str) -> Option<Hue> {
         [letter] if is_sent(&run.session, series) => Some((letter - b'A') % 8),
         _ => None,
     };
-    names.series(series).map(|id: MessageGroupId| hue(names, id)).or_else(upcoming).map(Hue)
+    names.series(series).map(|id: SeriesId| hue(names, id)).or_else(upcoming).map(Hue)
 }
 
 fn is_sent(session: &lockstep_sim::session::Session, series: &str) -> bool {

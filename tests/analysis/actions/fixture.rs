@@ -3,7 +3,7 @@
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, Program};
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, SeriesId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::runtime::names::TopicUse;
@@ -33,9 +33,8 @@ pub(super) fn things(run: &Run<'_>) -> Vec<(ActionTarget, Option<GroupId>)> {
     let mut subjects: Vec<Subject> = Vec::new();
     subjects
         .extend(spread(world.shared.messages.len(), 6).map(|i| Subject::Message(MsgId(i as u32))));
-    subjects.extend(
-        spread(names.series.len(), 3).map(|i| Subject::MessageGroup(MessageGroupId(i as u16))),
-    );
+    subjects
+        .extend(spread(names.series.len(), 3).map(|i| Subject::MessageGroup(SeriesId(i as u16))));
     let topics = names.topics.iter().enumerate().filter(|(_, topic)| topic.usage == TopicUse::User);
     for (index, _) in topics {
         let topic = lockstep_sim::base::ids::TopicId(index as u16);

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, parse, with_injected_commands, Program};
-use lockstep_sim::base::ids::{MessageGroupId, Ms};
+use lockstep_sim::base::ids::{Ms, SeriesId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::{available_actions, behind, next_of, Draft};
@@ -31,7 +31,7 @@ fn offered(run: &Run<'_>) -> Vec<Command> {
             }
         }
     }
-    let forms = [None, Some(Subject::MessageGroup(MessageGroupId(0)))];
+    let forms = [None, Some(Subject::MessageGroup(SeriesId(0)))];
     for form in forms.into_iter().filter_map(|about| Draft::new(run, about)) {
         found.extend(form.commands(run).unwrap_or_else(|wrong| panic!("{form:?}: {wrong:?}")));
     }
@@ -158,7 +158,7 @@ fn every_action_can_be_recorded_as_a_scenario_line() {
 
 #[test]
 fn manual_send_avoids_numbers_that_the_scenario_sends_later() {
-    let series = MessageGroupId(0);
+    let series = SeriesId(0);
     let next = small(2_000, &[], |run| next_of(run, series).unwrap());
     let Command::Send { messages, .. } = &next else { panic!("{next:?}") };
     assert_eq!(messages[0].label.to_string(), "A8");

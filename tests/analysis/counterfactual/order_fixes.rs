@@ -3,7 +3,7 @@
 
 use lockstep_analysis::counterfactual::with_change;
 use lockstep_analysis::diagnose::{Cause, Finding};
-use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{Ms, MsgId, SeriesId};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::session::Session;
@@ -12,7 +12,7 @@ use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{find, findings, map_corpus, with, Scenario};
 
 /// The message group that a finding is about, and whether it concerns storage order.
-fn order_of(session: &Session, problem: &Cause) -> Option<(MessageGroupId, bool)> {
+fn order_of(session: &Session, problem: &Cause) -> Option<(SeriesId, bool)> {
     let of = |msg: MsgId| session.world().shared.message(msg).series;
     Some(match *problem {
         Cause::SeveralProducers { series }

@@ -13,7 +13,7 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_scenario::print_command;
-use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, TopicId};
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, SeriesId, TopicId};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::{Command, GroupSetting, Refusal};
 use lockstep_sim::protocol::fact::Fact;
@@ -49,7 +49,7 @@ fn things(session: &Session, run: &Run<'_>) -> Vec<About> {
                 things.push(About::Lock { queue, group });
             }
         }
-        for series in (0..names.series.len().min(4) as u16).map(MessageGroupId) {
+        for series in (0..names.series.len().min(4) as u16).map(SeriesId) {
             things.push(About::MessageGroup { series, group: *group });
         }
     }

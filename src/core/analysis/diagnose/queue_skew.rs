@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, MessageQueue, Ms, MsgId, TopicId};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, SeriesId, TopicId};
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
@@ -22,7 +22,7 @@ const MANY: usize = 40;
 /// A stored message that has a message group.
 struct Keyed {
     msg: MsgId,
-    series: MessageGroupId,
+    series: SeriesId,
     stored: u32,
     queue: MessageQueue,
 }
@@ -64,7 +64,7 @@ fn of_topic(
     messages: &[Keyed],
 ) -> Option<Attribution> {
     let world = measurement.session.world();
-    let mut sizes: BTreeMap<MessageGroupId, usize> = BTreeMap::new();
+    let mut sizes: BTreeMap<SeriesId, usize> = BTreeMap::new();
     messages.iter().for_each(|one| *sizes.entry(one.series).or_default() += 1);
     let (series, most) = sizes.iter().max_by_key(|(_, size)| **size).filter(|_| sizes.len() > 1)?;
     let queues = world.shared.names.write_queue_count(topic).min(usize::from(u16::MAX)) as u16;
@@ -109,7 +109,7 @@ fn waits_for_others(
 ) -> Option<Vec<u32>> {
     let observer = &measurement.observer;
     // For each earlier message: its message group, its first delivery and the time when it finished.
-    let mut occupied: Vec<(MessageGroupId, u32, Ms)> = Vec::new();
+    let mut occupied: Vec<(SeriesId, u32, Ms)> = Vec::new();
     for one in messages {
         let history = observer.history(one.msg, Some(group));
         let delivered = history.find(|fact| {

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, ProducerId, TopicId};
+use lockstep_sim::base::ids::{GroupId, Ms, ProducerId, SeriesId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::{Blocking, Version};
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -43,17 +43,17 @@ pub enum Missing {
     /// Synchronous sends.
     SyncSends(ProducerId),
     /// A single producer per message group.
-    OneProducer(MessageGroupId),
+    OneProducer(SeriesId),
     /// A single sending thread per message group.
-    OneThread(MessageGroupId),
+    OneThread(SeriesId),
     /// One message per request.
     OneMessageRequests(ProducerId),
     /// A constant number of queues.
     FixedQueues(TopicId),
     /// Smaller message groups, so that only related messages are ordered.
-    FinerGroup(MessageGroupId),
+    FinerGroup(SeriesId),
     /// No delayed messages within a message group.
-    NoDelay(MessageGroupId),
+    NoDelay(SeriesId),
     /// No reset of the consumer group's offsets.
     NoReset(GroupId),
     /// A retry limit: `maxReconsumeTimes`.

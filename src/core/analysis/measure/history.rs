@@ -4,9 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{
-    ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, TopicId,
-};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, SeriesId, TopicId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
@@ -264,7 +262,7 @@ impl<'a> Observer<'a> {
     }
 
     /// Returns the series, number and topic of a message, which all sends of one event share.
-    pub(crate) fn identity(&self, msg: MsgId) -> (MessageGroupId, u32, TopicId) {
+    pub(crate) fn identity(&self, msg: MsgId) -> (SeriesId, u32, TopicId) {
         let message = self.run.world.shared.message(msg);
         (message.series, message.number, message.topic)
     }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::{MessageGroupId, MsgId, TopicId};
+use lockstep_sim::base::ids::{MsgId, SeriesId, TopicId};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::monitor::tracker::Breach;
@@ -92,7 +92,7 @@ pub(super) fn count(observer: &Observer<'_>, tallies: &[Tally], found: &mut [Occ
     }
 }
 
-fn stream_of(observer: &Observer<'_>, msg: MsgId) -> (MessageGroupId, TopicId) {
+fn stream_of(observer: &Observer<'_>, msg: MsgId) -> (SeriesId, TopicId) {
     let shared = &observer.run.world.shared;
     let message = shared.message(msg);
     (shared.names.order_of(message.series), message.topic)

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, Ms, ProducerId, TopicId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, ProducerId, SeriesId, TopicId};
 use lockstep_sim::protocol::command::{Command, MessageSpec, Selector, SendMode};
 use lockstep_sim::protocol::fact::{Fact, StopKind, StoredKind};
 use lockstep_sim::protocol::message::Message;
@@ -25,7 +25,7 @@ pub(super) struct Conditions {
     pub flaws: Vec<Flaw>,
     pub unchecked: Option<Unchecked>,
     /// For each message group with a checked pair, whether all of its links have a guarantee.
-    pub is_sound: BTreeMap<MessageGroupId, bool>,
+    pub is_sound: BTreeMap<SeriesId, bool>,
     pub suspects: Vec<Suspect>,
 }
 

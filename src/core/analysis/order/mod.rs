@@ -19,7 +19,7 @@ mod variation;
 use std::collections::BTreeSet;
 
 use lockstep_scenario::Condition;
-use lockstep_sim::base::ids::{GroupId, MessageGroupId};
+use lockstep_sim::base::ids::{GroupId, SeriesId};
 use lockstep_sim::session::Session;
 
 use crate::processed::Processed;
@@ -97,7 +97,7 @@ pub struct WeakLinks {
     /// that would let them overtake each other.
     pub flaws: Vec<Flaw>,
     /// The message groups that were checked, and that meet all conditions.
-    sound: BTreeSet<MessageGroupId>,
+    sound: BTreeSet<SeriesId>,
 }
 
 impl WeakLinks {
@@ -111,7 +111,7 @@ impl WeakLinks {
     }
 
     /// Whether one of the flaws may affect a message group.
-    pub fn affects(&self, key: MessageGroupId) -> bool {
+    pub fn affects(&self, key: SeriesId) -> bool {
         !self.flaws.is_empty() && !self.sound.contains(&key)
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, SeriesId};
 use lockstep_sim::protocol::event::Subscribed;
 use lockstep_sim::protocol::message::Message;
 use lockstep_sim::world::World;
@@ -46,7 +46,7 @@ pub(super) fn pairs(world: &World, group: GroupId) -> Vec<Pair> {
     }
 
     let mut pairs = Vec::new();
-    let mut last: Option<(MessageGroupId, MsgId)> = None;
+    let mut last: Option<(SeriesId, MsgId)> = None;
     for ((key, _), mut messages) in streams {
         // The numbers of different series say nothing about their order, so the sends decide.
         let series = shared.message(messages[0]).series;

@@ -35,7 +35,7 @@ mod tally;
 #[cfg(test)]
 mod tests;
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId, TopicId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, SeriesId, TopicId};
 use lockstep_sim::protocol::fact::FactRecord;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
@@ -67,7 +67,7 @@ pub struct Row {
     /// Name of the series. If several series share the message group, that of the first.
     pub series: String,
     /// Id of that series.
-    pub series_id: MessageGroupId,
+    pub series_id: SeriesId,
     /// The topic to which the messages were sent.
     pub topic: TopicId,
     /// In broadcasting mode, the consumer that the row belongs to: its first process.

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::ids::{MessageGroupId, MessageQueue, MsgId, TopicId};
+use lockstep_sim::base::ids::{MessageQueue, MsgId, SeriesId, TopicId};
 use lockstep_sim::protocol::message::Message;
 
 /// A message group, or a series without one, within a topic.
-pub(super) type Stream = (MessageGroupId, TopicId);
+pub(super) type Stream = (SeriesId, TopicId);
 
 /// Sorts the messages of a stream: by number within a series, otherwise in stored order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,9 +32,9 @@ pub(super) struct Placement {
 pub(super) struct StreamOrder {
     count: u32,
     /// For each series: the key of each message that had the highest number so far.
-    highest: Vec<(MessageGroupId, Vec<OrderKey>)>,
+    highest: Vec<(SeriesId, Vec<OrderKey>)>,
     /// The first of the other messages with each series and number.
-    late: BTreeMap<(MessageGroupId, u32), MsgId>,
+    late: BTreeMap<(SeriesId, u32), MsgId>,
     queue: Option<MessageQueue>,
     /// Whether the messages were stored out of order or in several queues.
     pub is_broken: bool,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, MessageQueue, MsgId};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, MsgId, SeriesId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::nodes::consumer::process::Process;
@@ -71,7 +71,7 @@ fn behind(
     let by_group = shared.model.blocking == Blocking::MessageGroup;
     let series_of = |msg: MsgId| shared.message_group(msg);
     let own = series_of(cause);
-    let mut others: BTreeSet<MessageGroupId> = BTreeSet::new();
+    let mut others: BTreeSet<SeriesId> = BTreeSet::new();
     for (queue, offset) in queues_behind(run, group, cause, (queue, offset)) {
         let Some(broker) = run.world.brokers.get(queue.broker.index()) else { continue };
         let max = broker.store.range(queue).1;

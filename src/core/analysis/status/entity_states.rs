@@ -1,7 +1,7 @@
 //! Computes the state of queues, locks, consumers, threads and groups.
 
 use lockstep_sim::base::ids::{
-    ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, Party, TopicId,
+    ClientId, GroupId, MessageQueue, Ms, MsgId, Party, SeriesId, TopicId,
 };
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::grpc::GrpcClient;
@@ -261,7 +261,7 @@ pub(crate) fn thread(run: &Run<'_>, client: ClientId, number: u16) -> Option<Wor
 }
 
 /// Returns a consumer group's progress on one message group, or on all messages.
-pub(crate) fn group(run: &Run<'_>, series: Option<MessageGroupId>, group: GroupId) -> GroupState {
+pub(crate) fn group(run: &Run<'_>, series: Option<SeriesId>, group: GroupId) -> GroupState {
     let shared = &run.world.shared;
     let mut first = None;
     let mut waiting = 0;

@@ -123,7 +123,7 @@ pub fn resolve_subject(
             let found =
                 names.series.iter().position(|s| s.name == *name || s.key.as_deref() == Some(name));
             let Some(place) = found else { return Err(nothing(run, name)) };
-            let series = lockstep_sim::base::ids::MessageGroupId(place as u16);
+            let series = lockstep_sim::base::ids::SeriesId(place as u16);
             let all = groups.map_or_else(|| all_groups(run), |g| vec![g]);
             all.into_iter().map(|group| About::MessageGroup { series, group }).collect()
         }

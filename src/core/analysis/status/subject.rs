@@ -1,6 +1,6 @@
 //! The subjects that can be explained, and the computation of their state.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, SeriesId};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::Fact;
 
@@ -25,7 +25,7 @@ pub enum About {
     /// A thread of a consumer, from 0.
     Thread { client: ClientId, number: u16 },
     /// A message group, for a consumer group.
-    MessageGroup { series: MessageGroupId, group: GroupId },
+    MessageGroup { series: SeriesId, group: GroupId },
     /// A consumer group.
     ConsumerGroup(GroupId),
     /// A delay level, from 1.
@@ -44,7 +44,7 @@ pub enum Headline {
     Lock { queue: MessageQueue, group: GroupId, state: LockState },
     Consumer { client: ClientId, state: WorkState },
     Thread { client: ClientId, number: u16, state: WorkState },
-    MessageGroup { series: MessageGroupId, group: GroupId, state: GroupState },
+    MessageGroup { series: SeriesId, group: GroupId, state: GroupState },
     ConsumerGroup { group: GroupId, state: GroupState },
     Level { level: u8, state: LevelState },
     /// A command was applied.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms};
+use lockstep_sim::base::ids::{GroupId, Ms, SeriesId};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
@@ -73,7 +73,7 @@ fn last_time(term: &Term) -> Option<Ms> {
 /// The series that each consumer group received, and whether they have a message group.
 struct Delivered<'a> {
     run: &'a Evidence<'a>,
-    series: BTreeSet<(GroupId, MessageGroupId, bool)>,
+    series: BTreeSet<(GroupId, SeriesId, bool)>,
     any_stored: bool,
 }
 

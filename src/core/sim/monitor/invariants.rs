@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, TopicId};
+use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, SeriesId, TopicId};
 use crate::base::listener::Outcome;
 use crate::model::Blocking;
 use crate::protocol::fact::{Fact, FactRecord, StopKind};
@@ -35,7 +35,7 @@ pub enum ViolationKind {
     /// Two messages of a message group were handled out of stored order.
     Order {
         /// The message group.
-        series: MessageGroupId,
+        series: SeriesId,
         /// Stored first, but not finished when the other one began.
         earlier: MsgId,
         /// Stored later, begun before the other one was finished.
@@ -155,11 +155,11 @@ impl Track {
 /// Incremental checker of the invariants.
 #[derive(Clone, Debug, Default)]
 pub struct Checks {
-    stored: BTreeMap<(TopicId, MessageGroupId), Vec<(MsgId, MessageQueue)>>,
+    stored: BTreeMap<(TopicId, SeriesId), Vec<(MsgId, MessageQueue)>>,
     /// For each stored message: its ordering group and its rank in it.
-    ranks: Vec<Option<(MessageGroupId, u32)>>,
+    ranks: Vec<Option<(SeriesId, u32)>>,
     /// Keyed by topic too, because order is guaranteed only within a topic.
-    tracks: BTreeMap<(Reader, TopicId, MessageGroupId), Track>,
+    tracks: BTreeMap<(Reader, TopicId, SeriesId), Track>,
     handling: BTreeMap<(GroupId, MessageQueue), Vec<(ClientId, MsgId)>>,
     /// Hung processes, whose listener calls are suspended until they resume.
     hanging: Vec<ClientId>,
@@ -255,7 +255,7 @@ impl Checks {
         list.push((msg, queue));
     }
 
-    fn rank(&self, msg: MsgId) -> Option<(MessageGroupId, u32)> {
+    fn rank(&self, msg: MsgId) -> Option<(SeriesId, u32)> {
         self.ranks.get(msg.index()).copied().flatten()
     }
 

@@ -1,6 +1,6 @@
 //! Messages as the application built them, and their copies in the store.
 
-use crate::base::ids::{MessageGroupId, Ms, MsgId, ProducerId, TopicId};
+use crate::base::ids::{Ms, MsgId, ProducerId, SeriesId, TopicId};
 
 /// An immutable message as the application built it. Stored copies refer to it by id.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -10,7 +10,7 @@ pub struct Message {
     /// Destination topic.
     pub topic: TopicId,
     /// Its series: a message group, or a series without one.
-    pub series: MessageGroupId,
+    pub series: SeriesId,
     /// Its number in the series.
     pub number: u32,
     /// Tag, by number in the table of tags; 0 = none.

@@ -6,8 +6,7 @@ use std::rc::Rc;
 use crate::base::compact_sort::CompactSort as _;
 use crate::base::derived::Derived;
 use crate::base::ids::{
-    BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, Ms, Party, ProducerId, ProxyId,
-    TopicId,
+    BrokerId, ClientId, GroupId, MessageQueue, Ms, Party, ProducerId, ProxyId, SeriesId, TopicId,
 };
 use crate::base::listener::{ListenerKind, Outcome};
 use crate::base::work;
@@ -175,11 +174,11 @@ pub struct Names {
     /// Message groups and series.
     pub series: Vec<MessageGroup>,
     /// Each series by its name.
-    by_name: Derived<BTreeMap<String, MessageGroupId>>,
+    by_name: Derived<BTreeMap<String, SeriesId>>,
     /// The first series of each key: two series with one key are one message group.
-    by_key: BTreeMap<String, MessageGroupId>,
+    by_key: BTreeMap<String, SeriesId>,
     /// The message group of each series, looked up with every message.
-    message_groups: Vec<Option<MessageGroupId>>,
+    message_groups: Vec<Option<SeriesId>>,
     /// Tags; number 0 is "none".
     pub tags: Vec<String>,
     /// `String.hashCode` of each tag, by number; 0 for none.
@@ -355,25 +354,25 @@ impl Names {
     }
 
     /// A series by its short name.
-    pub fn series(&self, name: &str) -> Option<MessageGroupId> {
+    pub fn series(&self, name: &str) -> Option<SeriesId> {
         let is_it = |series: &MessageGroup| {
             work::step();
             series.name == name
         };
         // `series` is public, so a caller may have added entries that are not indexed.
         if self.by_name.len() != self.series.len() {
-            return self.series.iter().position(is_it).map(|i| MessageGroupId(i as u16));
+            return self.series.iter().position(is_it).map(|i| SeriesId(i as u16));
         }
         self.by_name.get(name).copied()
     }
 
     /// Returns a series by its short name, creating it with the name as its key if needed.
-    pub(crate) fn series_or_new(&mut self, name: &str) -> MessageGroupId {
+    pub(crate) fn series_or_new(&mut self, name: &str) -> SeriesId {
         self.series(name).unwrap_or_else(|| self.add_series(name, Some(name)))
     }
 
     /// Declares or redeclares a series.
-    pub(crate) fn add_series(&mut self, name: &str, key: Option<&str>) -> MessageGroupId {
+    pub(crate) fn add_series(&mut self, name: &str, key: Option<&str>) -> SeriesId {
         let group = MessageGroup {
             name: name.to_owned(),
             key: key.map(str::to_owned),
@@ -389,7 +388,7 @@ impl Names {
                 id
             }
             None => {
-                let id = MessageGroupId(self.series.len() as u16);
+                let id = SeriesId(self.series.len() as u16);
                 self.series.push(group);
                 self.by_name.insert(name.to_owned(), id);
                 id
@@ -403,7 +402,7 @@ impl Names {
     fn index_keys(&mut self) {
         for (index, series) in self.series.iter().enumerate().skip(self.message_groups.len()) {
             let key = series.key.as_ref().filter(|key| !key.is_empty());
-            let id = MessageGroupId(index as u16);
+            let id = SeriesId(index as u16);
             let first = key.map(|key| *self.by_key.entry(key.clone()).or_insert(id));
             self.message_groups.push(first);
         }
@@ -411,13 +410,13 @@ impl Names {
 
     /// The message group of a series, by the first series that had its key; None when its messages
     /// have none.
-    pub fn message_group(&self, series: MessageGroupId) -> Option<MessageGroupId> {
+    pub fn message_group(&self, series: SeriesId) -> Option<SeriesId> {
         self.message_groups.get(series.index()).copied().flatten()
     }
 
     /// Returns the ordering group of a series: its message group, or the series itself if it has
     /// none.
-    pub fn order_of(&self, series: MessageGroupId) -> MessageGroupId {
+    pub fn order_of(&self, series: SeriesId) -> SeriesId {
         self.message_group(series).unwrap_or(series)
     }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::base::chunked_log::ChunkedLog;
-use crate::base::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId, Party, TopicId};
+use crate::base::ids::{ClientId, GroupId, Ms, MsgId, Party, SeriesId, TopicId};
 use crate::base::listener::Outcome;
 use crate::base::rng::{Stream, Streams};
 use crate::model::Model;
@@ -138,7 +138,7 @@ impl Shared {
     }
 
     /// The message group of a message; see [`Names::message_group`].
-    pub fn message_group(&self, msg: MsgId) -> Option<MessageGroupId> {
+    pub fn message_group(&self, msg: MsgId) -> Option<SeriesId> {
         self.names.message_group(self.message(msg).series)
     }
 

@@ -1,6 +1,6 @@
 //! Entities of a world that can be selected or explained.
 
-use crate::base::ids::{ClientId, MessageGroupId, MessageQueue, MsgId, ProducerId};
+use crate::base::ids::{ClientId, MessageQueue, MsgId, ProducerId, SeriesId};
 use crate::protocol::participants::Participants;
 use crate::runtime::shared::Shared;
 use crate::world::World;
@@ -19,7 +19,7 @@ pub enum Subject {
     /// A producer.
     Producer(ProducerId),
     /// A message group.
-    MessageGroup(MessageGroupId),
+    MessageGroup(SeriesId),
     /// A delay level, from 1; 0 = the timer wheel.
     Level(u8),
 }

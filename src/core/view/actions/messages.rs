@@ -1,7 +1,7 @@
 //! Manual actions on messages, message groups and queues.
 
 use lockstep_analysis::explain::{lies_at, reason, Reason};
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, SeriesId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
@@ -115,7 +115,7 @@ impl ActionCollector<'_, '_> {
     }
 
     /// Adds a send of a message group's next message, from the producer of its last one.
-    pub(super) fn send_next(&mut self, series: MessageGroupId) {
+    pub(super) fn send_next(&mut self, series: SeriesId) {
         if let Some(command) = send::next_of(self.run, series) {
             self.add(ActionCategory::Send, command);
         }

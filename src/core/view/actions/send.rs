@@ -2,7 +2,7 @@
 
 use lockstep_analysis::explain::Run;
 use lockstep_scenario::parse_time;
-use lockstep_sim::base::ids::{MessageGroupId, MessageQueue, Ms, ProducerId, TopicId};
+use lockstep_sim::base::ids::{MessageQueue, Ms, ProducerId, SeriesId, TopicId};
 use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::{Command, Label, MessageSpec, TransactionScript};
 use lockstep_sim::protocol::fact::Decision;
@@ -104,7 +104,7 @@ pub struct Draft {
 struct LastSend {
     producer: ProducerId,
     topic: TopicId,
-    series: MessageGroupId,
+    series: SeriesId,
 }
 
 impl Draft {
@@ -227,7 +227,7 @@ fn in_transaction(
 
 /// Returns a send of a message group's next message, with the producer and topic of its last one.
 /// Returns `None` if a load generates the group or nothing was sent yet.
-pub fn next_of(run: &Run<'_>, series: MessageGroupId) -> Option<Command> {
+pub fn next_of(run: &Run<'_>, series: SeriesId) -> Option<Command> {
     let names = &run.world.shared.names;
     let name = &names.series.get(series.index())?.name;
     let last = newest(run, |message| message.series == series)?;
@@ -248,7 +248,7 @@ pub fn next_of(run: &Run<'_>, series: MessageGroupId) -> Option<Command> {
 }
 
 /// Returns the message group of the newest message in a queue.
-pub(super) fn last_in(run: &Run<'_>, queue: MessageQueue) -> Option<MessageGroupId> {
+pub(super) fn last_in(run: &Run<'_>, queue: MessageQueue) -> Option<SeriesId> {
     let broker = run.world.brokers.get(queue.broker.index())?;
     let (min, max) = broker.store.range(queue);
     let record = broker.store.at(queue, max - 1).filter(|_| min < max)?;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{MessageGroupId, MessageQueue, Ms};
+use lockstep_sim::base::ids::{MessageQueue, Ms, SeriesId};
 use lockstep_sim::world::World;
 
 use super::ingest::Charts;
@@ -22,7 +22,7 @@ impl Charts {
         points
     }
 
-    pub(super) fn load(&self, queue: MessageQueue) -> (u32, Option<(MessageGroupId, u32)>) {
+    pub(super) fn load(&self, queue: MessageQueue) -> (u32, Option<(SeriesId, u32)>) {
         let Some(stored_counts) = self.stored_counts.get(&queue) else { return (0, None) };
         let hottest = stored_counts
             .by_series
@@ -35,9 +35,9 @@ impl Charts {
         &self,
         world: &World,
         now_ms: Ms,
-        name: &dyn Fn(MessageGroupId) -> (Rc<str>, u8),
+        name: &dyn Fn(SeriesId) -> (Rc<str>, u8),
     ) -> (Vec<Waiting>, usize) {
-        let mut by_series: BTreeMap<MessageGroupId, (u32, Ms)> = BTreeMap::new();
+        let mut by_series: BTreeMap<SeriesId, (u32, Ms)> = BTreeMap::new();
         for (msg, since_ms) in &self.waiting {
             let entry = by_series.entry(world.shared.message(*msg).series);
             let (count, oldest) = entry.or_insert((0, *since_ms));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, SeriesId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::world::World;
@@ -13,7 +13,7 @@ use super::buckets::Buckets;
 #[derive(Clone, Debug, Default)]
 pub(super) struct StoredCounts {
     pub(super) messages: u32,
-    pub(super) by_series: BTreeMap<MessageGroupId, u32>,
+    pub(super) by_series: BTreeMap<SeriesId, u32>,
 }
 
 /// Chart data of a run for one consumer group, accumulated from the facts so far.

@@ -13,7 +13,7 @@ pub use buckets::{Bucket, Quantiles};
 pub use ingest::Charts;
 use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, MessageQueue, Ms};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, SeriesId};
 use lockstep_sim::world::World;
 pub use queue_time::Spent;
 
@@ -57,7 +57,7 @@ pub struct GroupLag {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
     /// The message group.
-    pub series: MessageGroupId,
+    pub series: SeriesId,
     /// Short name of the message group.
     pub letter: Rc<str>,
     /// Colour index; see [`hue`].
@@ -78,7 +78,7 @@ pub struct QueueLoad {
     /// Messages stored in it.
     pub messages: u32,
     /// The busiest message group: id, short name, colour index and message count.
-    pub hottest: Option<(MessageGroupId, Rc<str>, u8, u32)>,
+    pub hottest: Option<(SeriesId, Rc<str>, u8, u32)>,
 }
 
 /// Time breakdown of a queue.
@@ -151,7 +151,7 @@ impl Charts {
                 _ => format!("{} q{}", names.brokers[queue.broker.index()], queue.id).into(),
             }
         };
-        let series = |id: MessageGroupId| -> (Rc<str>, u8) {
+        let series = |id: SeriesId| -> (Rc<str>, u8) {
             (names.series[id.index()].name.as_str().into(), hue(names, id))
         };
         let lag = |queue: &MessageQueue| {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{
-    ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
+    ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, SeriesId, TopicId,
 };
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
@@ -59,7 +59,7 @@ pub(super) struct Track {
     pub failed: Option<(MsgId, u32)>,
     progress: BTreeMap<MsgId, Progress>,
     /// The series and number of each processed message, which a resend shares.
-    processed: BTreeSet<(MessageGroupId, u32)>,
+    processed: BTreeSet<(SeriesId, u32)>,
 }
 
 impl Track {
@@ -75,7 +75,7 @@ pub struct Order {
     of: Option<(u32, GroupId)>,
     seen: usize,
     /// Keyed by topic and message group, because order is guaranteed only within a topic.
-    tracks: BTreeMap<(TopicId, MessageGroupId), Track>,
+    tracks: BTreeMap<(TopicId, SeriesId), Track>,
 }
 
 impl Order {
@@ -91,7 +91,7 @@ impl Order {
         self.seen = facts.len();
     }
 
-    pub(super) fn tracks(&self) -> impl Iterator<Item = (&(TopicId, MessageGroupId), &Track)> {
+    pub(super) fn tracks(&self) -> impl Iterator<Item = (&(TopicId, SeriesId), &Track)> {
         self.tracks.iter()
     }
 
@@ -241,7 +241,7 @@ impl Order {
 }
 
 /// Returns the topic and the message group of a message.
-pub(super) fn place(world: &World, msg: MsgId) -> (TopicId, MessageGroupId) {
+pub(super) fn place(world: &World, msg: MsgId) -> (TopicId, SeriesId) {
     let message = world.shared.message(msg);
     (message.topic, world.shared.names.order_of(message.series))
 }

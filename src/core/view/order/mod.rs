@@ -12,7 +12,7 @@ pub use ingest::Order;
 use ingest::{place, Location, StripEntry, Track};
 use links::{add_early_starts, cross, linked};
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, MsgId, TopicId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId, SeriesId, TopicId};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::runtime::shared::Shared;
 use lockstep_sim::world::World;
@@ -97,7 +97,7 @@ pub struct Overtaken {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupStrips {
     /// The message group.
-    pub series: MessageGroupId,
+    pub series: SeriesId,
     /// The topic.
     pub topic: TopicId,
     /// Topic name, set if the message group occurs in several topics.
@@ -132,7 +132,7 @@ pub struct GroupStrips {
 pub(crate) const MAX_OVERTAKEN: usize = 8;
 
 /// A message group in a topic.
-type GroupKey = (TopicId, MessageGroupId);
+type GroupKey = (TopicId, SeriesId);
 
 /// The visible order strips.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -154,7 +154,7 @@ pub struct Options<'a> {
     /// The selected message, which is kept visible and whose group is listed first.
     pub selected: Option<MsgId>,
     /// The group to list first if no message is selected.
-    pub first: Option<MessageGroupId>,
+    pub first: Option<SeriesId>,
     /// Guarantee violations so far.
     pub violations: &'a [Violation],
 }
@@ -170,7 +170,7 @@ impl Order {
         }
         let shared = &world.shared;
         let selected = options.selected.map(|msg| place(world, msg));
-        let keyed = |series: MessageGroupId| {
+        let keyed = |series: SeriesId| {
             shared.names.series.get(series.index()).is_some_and(|s| s.key.is_some())
         };
         let mut all: Vec<(&GroupKey, &Track)> =

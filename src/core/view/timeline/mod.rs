@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::ids::{ClientId, MessageGroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, SeriesId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{FactRecord, StopKind};
 
@@ -31,7 +31,7 @@ pub enum RowKey {
     /// A queue: its owners, suspensions and calls.
     Queue(MessageQueue),
     /// A message group: the calls and suspensions of its messages, in any queue.
-    MessageGroup(MessageGroupId),
+    MessageGroup(SeriesId),
     /// A consumer: its calls and suspensions in all its queues.
     Consumer(ClientId),
 }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::ids::{ClientId, MessageGroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{ClientId, Ms, MsgId, SeriesId};
 
 use super::merge::Merger;
 use super::spans::{Life, Span};
@@ -28,7 +28,7 @@ impl Timeline {
         let indices: BTreeMap<RowKey, usize> =
             keys.iter().enumerate().map(|(index, key)| (*key, index)).collect();
         let index = |msg: MsgId, client: ClientId| {
-            let group = RowKey::MessageGroup(MessageGroupId((window.series)(msg)));
+            let group = RowKey::MessageGroup(SeriesId((window.series)(msg)));
             indices.get(&group).or_else(|| indices.get(&RowKey::Consumer(client))).copied()
         };
         for bar in self.bars_in(window) {

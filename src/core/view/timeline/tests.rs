@@ -174,8 +174,8 @@ fn a_long_run_never_makes_more_pieces_than_pixels() {
     assert_eq!(timeline.row_view(Q0, &near).unwrap().bars.len(), 48);
 }
 
-const A: MessageGroupId = MessageGroupId(0);
-const B: MessageGroupId = MessageGroupId(1);
+const A: SeriesId = SeriesId(0);
+const B: SeriesId = SeriesId(1);
 
 /// Two queues: group A (messages below 100) fails once in the first, group B runs in both.
 fn two_queues() -> Vec<FactRecord> {

@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::{
-    ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
+    ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, SeriesId, TopicId,
 };
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::Command;
@@ -86,10 +86,10 @@ pub(crate) struct Outline {
 /// The messages of one message group in one topic: a row of the Processed column.
 #[derive(Clone, Copy)]
 pub(crate) struct Stream {
-    pub message_group: MessageGroupId,
+    pub message_group: SeriesId,
     pub topic: TopicId,
     /// The series of its first message.
-    pub series: MessageGroupId,
+    pub series: SeriesId,
     pub size: usize,
 }
 
@@ -356,7 +356,7 @@ impl Outline {
         self.streams.iter().flatten()
     }
 
-    pub(crate) fn stream(&self, message_group: MessageGroupId, topic: TopicId) -> Option<Stream> {
+    pub(crate) fn stream(&self, message_group: SeriesId, topic: TopicId) -> Option<Stream> {
         self.streams
             .get(message_group.index())?
             .iter()

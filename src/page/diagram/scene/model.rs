@@ -5,8 +5,7 @@ use std::rc::Rc;
 
 use lockstep_analysis::order;
 use lockstep_sim::base::ids::{
-    BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, ProxyId,
-    TopicId,
+    BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, ProxyId, SeriesId, TopicId,
 };
 use lockstep_view::diagram::{DiagramView, Named, Rule};
 
@@ -208,7 +207,7 @@ pub(crate) enum SendLine {
 #[derive(Clone, Debug)]
 pub(crate) struct Route {
     /// Set if the route can be selected.
-    pub message_group: Option<MessageGroupId>,
+    pub message_group: Option<SeriesId>,
     pub series: String,
     pub hue: u8,
     pub key: String,

@@ -1,9 +1,7 @@
 //! The past of a producer's sends.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{
-    MessageGroupId, MessageQueue, Ms, MsgId, Party, ProducerId, TopicId,
-};
+use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, Party, ProducerId, SeriesId, TopicId};
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
@@ -50,7 +48,7 @@ pub(crate) fn is_rejection(reason: SendFailure) -> bool {
 }
 
 /// Returns the series and number of a message, which a resend shares.
-pub(crate) fn label_of(world: &World, msg: MsgId) -> (MessageGroupId, u32) {
+pub(crate) fn label_of(world: &World, msg: MsgId) -> (SeriesId, u32) {
     let message = world.shared.message(msg);
     (message.series, message.number)
 }

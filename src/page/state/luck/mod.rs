@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use lockstep_analysis::order::{Flaw, FlawKind, GroupOrder, Link, WeakLinks};
-use lockstep_sim::base::ids::{GroupId, MessageGroupId};
+use lockstep_sim::base::ids::{GroupId, SeriesId};
 use lockstep_sim::session::Session;
 
 use crate::i18n::order::OrderWords;
@@ -122,7 +122,7 @@ impl OrderMarks {
     }
 
     /// Returns the mark of a row that has so many messages in order.
-    pub(crate) fn row(&self, group: GroupId, series: MessageGroupId, count: usize) -> RowMark {
+    pub(crate) fn row(&self, group: GroupId, series: SeriesId, count: usize) -> RowMark {
         match self.of_group(group) {
             // One message has no order, by luck or otherwise.
             Some(_) if count < 2 => RowMark::Plain,

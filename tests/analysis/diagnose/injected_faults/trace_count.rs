@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_analysis::summary::Summary;
-use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{Ms, MsgId, SeriesId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
@@ -18,7 +18,7 @@ struct Count {
     started: BTreeSet<MsgId>,
     finished: BTreeSet<MsgId>,
     /// The stored messages of each message group, in order.
-    series: BTreeMap<MessageGroupId, Vec<MsgId>>,
+    series: BTreeMap<SeriesId, Vec<MsgId>>,
     overtaken: BTreeSet<MsgId>,
     peak_lag: usize,
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{Ms, MsgId, SeriesId};
 use lockstep_sim::protocol::command::{Command, Load, MessageSpec, Selector, SendMode};
 use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::pop::PopCommand;
@@ -219,9 +219,9 @@ impl<'a> Scope<'a> {
     }
 
     /// Returns the message group with the most affected messages.
-    pub(super) fn largest_message_group(&self) -> Option<MessageGroupId> {
+    pub(super) fn largest_message_group(&self) -> Option<SeriesId> {
         let shared = &self.run.world.shared;
-        let mut counts: BTreeMap<MessageGroupId, u32> = BTreeMap::new();
+        let mut counts: BTreeMap<SeriesId, u32> = BTreeMap::new();
         let keyed = self
             .messages()
             .filter_map(|msg| shared.names.message_group(shared.message(msg).series));
@@ -230,7 +230,7 @@ impl<'a> Scope<'a> {
     }
 
     /// Replaces a message group's sends with a load over many smaller groups.
-    pub(super) fn finer_groups(&self, series: MessageGroupId) -> Option<Change> {
+    pub(super) fn finer_groups(&self, series: SeriesId) -> Option<Change> {
         let all = &self.run.world.shared.names.series;
         instead(self.run, |command| {
             let Command::Send { producer, topic, messages, every_ms, .. } = command else {

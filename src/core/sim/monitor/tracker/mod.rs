@@ -21,7 +21,7 @@ use state::{entry, queue_of, GroupProgress, Progress, Queue, Seen, Series, Store
 pub use view::MonitorView;
 
 use super::guarantee::Guarantee;
-use crate::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, TopicId};
+use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, SeriesId, TopicId};
 use crate::protocol::fact::{Fact, FactRecord, StopKind};
 use crate::protocol::pop::PopFact;
 use crate::world::World;
@@ -192,7 +192,7 @@ impl GuaranteeMonitor {
         (&mut of.groups[place], &of.stored)
     }
 
-    fn track(&mut self, group: GroupId, topic: TopicId, series: MessageGroupId) -> &mut Track {
+    fn track(&mut self, group: GroupId, topic: TopicId, series: SeriesId) -> &mut Track {
         let group_progress = entry(&mut self.tracks, group.index());
         entry(entry(group_progress, topic.index()), series.index())
     }

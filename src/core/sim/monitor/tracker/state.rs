@@ -1,7 +1,7 @@
 //! The guarantee monitor's state per message, message group and queue.
 
 use super::cached::Reader;
-use crate::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
+use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, SeriesId};
 
 /// Location where a message was first stored, and its rank by store order in its message group.
 #[derive(Clone, Copy, Debug)]
@@ -9,7 +9,7 @@ pub(super) struct Stored {
     pub(super) queue: MessageQueue,
     pub(super) offset: u32,
     /// Its ordering group.
-    pub(super) of: MessageGroupId,
+    pub(super) of: SeriesId,
     pub(super) rank: u32,
     /// Gone from disk, though a consumer may still cache it.
     pub(super) lost: bool,

@@ -16,9 +16,7 @@ pub use route::{selected_index, PublishInfo};
 pub use transaction::Transaction;
 
 use crate::base::derived::Derived;
-use crate::base::ids::{
-    MessageGroupId, MessageQueue, Ms, MsgId, Party, ProducerId, ProxyId, TopicId,
-};
+use crate::base::ids::{MessageQueue, Ms, MsgId, Party, ProducerId, ProxyId, SeriesId, TopicId};
 use crate::protocol::command::{Load, MessageSpec, Selector, SendMode};
 use crate::protocol::event::{Event, Packet, ProducerTimer, Refused, Rpc};
 use crate::protocol::fact::{Fact, RequestKind, SendFailure};
@@ -327,7 +325,7 @@ impl Producer {
         let message = Message {
             producer: self.id,
             topic: running.topic,
-            series: MessageGroupId(running.first_series + group as u16),
+            series: SeriesId(running.first_series + group as u16),
             number: running.numbers[group as usize],
             tag: 0,
             key: 0,

@@ -1,8 +1,6 @@
 //! Inspector fields for each kind of entity, as held by the broker or a client.
 
-use lockstep_sim::base::ids::{
-    ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId,
-};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, SeriesId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Task;
 use lockstep_sim::nodes::consumer::status::Status;
@@ -290,7 +288,7 @@ fn producer_fields(frame: &Frame, core: &RunData, id: ProducerId) -> Vec<Line> {
     lines
 }
 
-fn group_fields(frame: &Frame, core: &RunData, id: MessageGroupId) -> Vec<Line> {
+fn group_fields(frame: &Frame, core: &RunData, id: SeriesId) -> Vec<Line> {
     let series = &core.session.world().shared.names.series[id.index()];
     let mut lines = vec![Line::new("name", series.name.clone())];
     if let Some(key) = &series.key {

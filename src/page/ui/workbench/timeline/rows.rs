@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, SeriesId};
 use lockstep_sim::runtime::shared::Shared;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::diagram;
@@ -252,7 +252,7 @@ fn keys(
             frame.diagram.queues.iter().map(|view| RowKey::Queue(view.queue)).collect()
         }
         Arrangement::MessageGroups => {
-            let groups = (0..names.series.len()).map(|index| MessageGroupId(index as u16));
+            let groups = (0..names.series.len()).map(|index| SeriesId(index as u16));
             groups.map(RowKey::MessageGroup).collect()
         }
         Arrangement::Consumers => {

@@ -18,13 +18,13 @@ use std::rc::Rc;
 
 use super::order_info::{AckNext, Block, RecordKey};
 use crate::base::derived::Derived;
-use crate::base::ids::{AttemptId, MessageGroupId, Ms};
+use crate::base::ids::{AttemptId, Ms, SeriesId};
 
 /// A message in flight, or acknowledged while an earlier one is not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Flight {
     /// Message group; None = none.
-    pub series: Option<MessageGroupId>,
+    pub series: Option<SeriesId>,
     /// Pop time.
     pub pop_ms: Ms,
     /// Time at which it becomes visible again.
@@ -77,7 +77,7 @@ pub(super) struct Candidate {
     pub(super) offset: i64,
     /// The series of a message that has no flight and was held back by the last scan. While its
     /// message group is blocked, the record need not be read again.
-    pub(super) held_back: Option<MessageGroupId>,
+    pub(super) held_back: Option<SeriesId>,
 }
 
 impl Unfinished {
@@ -89,7 +89,7 @@ impl Unfinished {
 /// State of one scan over a queue.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Walk {
-    closed: BTreeSet<MessageGroupId>,
+    closed: BTreeSet<SeriesId>,
     /// The first in-flight message that blocked its group.
     pub held: Option<Block>,
     /// The visited offsets that are acknowledged or filtered.
@@ -98,7 +98,7 @@ pub(crate) struct Walk {
 
 impl Walk {
     /// Whether an in-flight message has blocked a message group in this scan.
-    pub(super) fn is_blocked(&self, series: Option<MessageGroupId>) -> bool {
+    pub(super) fn is_blocked(&self, series: Option<SeriesId>) -> bool {
         series.is_some_and(|series| self.closed.contains(&series))
     }
 }
@@ -159,7 +159,7 @@ impl FlightTable {
         &self,
         walk: &mut Walk,
         key: RecordKey,
-        (offset, series): (i64, Option<MessageGroupId>),
+        (offset, series): (i64, Option<SeriesId>),
         attempt: Option<AttemptId>,
         now_ms: Ms,
     ) -> bool {
@@ -224,7 +224,7 @@ impl FlightTable {
     }
 
     /// Marks a filtered message as acknowledged, so that no scan delivers it.
-    pub(crate) fn skip(&mut self, key: RecordKey, offset: i64, series: Option<MessageGroupId>) {
+    pub(crate) fn skip(&mut self, key: RecordKey, offset: i64, series: Option<SeriesId>) {
         let gone =
             Flight { series, pop_ms: 0, visible_ms: 0, attempt: None, count: 0, acked: true };
         Rc::make_mut(self.0.entry(key).or_default()).insert(offset, gone);
@@ -279,7 +279,7 @@ mod tests {
     }
 
     fn flight(series: u16, visible_ms: Ms) -> Flight {
-        let series = Some(MessageGroupId(series));
+        let series = Some(SeriesId(series));
         Flight { series, pop_ms: 0, visible_ms, attempt: None, count: 0, acked: false }
     }
 
@@ -291,9 +291,7 @@ mod tests {
         let queue = [(0, 1), (1, 4), (2, 1), (3, 4)];
         let delivered: Vec<i64> = queue
             .into_iter()
-            .filter(|(o, s)| {
-                table.delivers(&mut walk, key(), (*o, Some(MessageGroupId(*s))), None, 5)
-            })
+            .filter(|(o, s)| table.delivers(&mut walk, key(), (*o, Some(SeriesId(*s))), None, 5))
             .map(|(o, _)| o)
             .collect();
         assert_eq!(delivered, [1, 3]);

@@ -14,7 +14,7 @@
 //!   uncommitted messages.
 
 use super::{Call, Client, PoolTask, ProcessQueue, Task};
-use crate::base::ids::{MessageGroupId, MessageQueue, Ms, MsgId};
+use crate::base::ids::{MessageQueue, Ms, MsgId, SeriesId};
 use crate::nodes::consumer::status::Status;
 use crate::protocol::event::{Cached, ClientTimer};
 use crate::protocol::fact::Fact;
@@ -25,7 +25,7 @@ use crate::runtime::shared::Shared;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Held {
     /// Its message group.
-    Group(MessageGroupId),
+    Group(SeriesId),
     /// The message alone, if it has no message group.
     Message(MsgId),
 }

@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use super::{Closing, GrpcClient, Pending};
-use crate::base::ids::{MessageGroupId, Ms};
+use crate::base::ids::{Ms, SeriesId};
 use crate::base::listener::Outcome;
 use crate::model::Blocking;
 use crate::protocol::fact::Fact;
@@ -90,7 +90,7 @@ impl GrpcClient {
     pub(super) fn consume(&mut self, shared: &mut Shared, receive: u32, batch: &[Delivery]) {
         let fifo = self.fifo == Some(true);
         let by_group = self.accelerator || shared.model.blocking == Blocking::MessageGroup;
-        let mut split: Vec<(Option<MessageGroupId>, VecDeque<Delivery>)> = Vec::new();
+        let mut split: Vec<(Option<SeriesId>, VecDeque<Delivery>)> = Vec::new();
         for (index, delivery) in batch.iter().enumerate() {
             let group = shared.message_group(delivery.handle.msg);
             let found = match (self.is_push(), fifo, by_group) {

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, TopicId};
+use lockstep_sim::base::ids::{GroupId, SeriesId, TopicId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::order::{Cell, GroupStrips, Options, Order, OrderView, Overtaken, Strip};
 use wasm_bindgen::JsCast;
@@ -48,7 +48,7 @@ struct CardContext<'a> {
     on: &'a Callback<Msg>,
     texts: OrderText,
     width: u32,
-    tables: &'a UseStateHandle<Vec<(TopicId, MessageGroupId)>>,
+    tables: &'a UseStateHandle<Vec<(TopicId, SeriesId)>>,
 }
 
 /// The order strips view.

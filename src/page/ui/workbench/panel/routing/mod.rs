@@ -84,7 +84,7 @@ fn of_run(frame: &Frame) -> RunDefaults {
     let core = frame.core.read();
     let names = &core.session.world().shared.names;
     let keyed = (0..).zip(&names.series).filter_map(|(id, series)| {
-        let hue = hue(names, lockstep_sim::base::ids::MessageGroupId(id));
+        let hue = hue(names, lockstep_sim::base::ids::SeriesId(id));
         Some((series.key.clone()?, series.name.clone(), hue))
     });
     let mut keys: Vec<(String, String, u8)> = keyed.collect();
