@@ -93,7 +93,7 @@ impl ExploreText {
         let speaker = Speaker { world, locale: self.0 };
         issue.map_or_else(
             || speaker.cause(&lockstep_analysis::diagnose::Cause::Unknown),
-            |issue| speaker.issue_cause(issue),
+            |issue| speaker.finding_cause(issue),
         )
     }
 

@@ -8,7 +8,7 @@ use lockstep_analysis::sweep::{
 use lockstep_scenario::{Parameter, SetupError};
 use serde::{Deserialize, Serialize};
 
-use crate::issues::IssueText;
+use crate::findings::FindingText;
 use crate::setup::SetupText;
 use crate::summary::{FigureText, NO_VALUE};
 use crate::{clock, number, Locale};
@@ -213,9 +213,9 @@ impl SweepText {
             .iter()
             .find(|point| point.trials.iter().any(|trial| trial.figures.is_blocked))
             .map(|point| self.blocked(&self.setting(sweep, point)));
-        let period = closest
-            .and_then(|(_, limit)| limit.period.as_ref())
-            .map(|period| IssueText(self.0).during(&clock(*period.start()), &clock(*period.end())));
+        let period = closest.and_then(|(_, limit)| limit.period.as_ref()).map(|period| {
+            FindingText(self.0).during(&clock(*period.start()), &clock(*period.end()))
+        });
         let drained = points
             .iter()
             .find(|point| {

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use lockstep_analysis::diagnose::{RemedyKind, Symptom, SymptomKind};
-use lockstep_i18n::issues::cause_titles;
+use lockstep_i18n::findings::cause_titles;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_sim::model::{Model, Version};

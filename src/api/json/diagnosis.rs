@@ -64,8 +64,8 @@ fn finding_json(issue: &Finding, until_ms: Ms, session: &Session, scenario: &Sce
     json!({
         "code": issue.code(),
         "symptom": symptom,
-        "title": speaker.issue_title(issue),
-        "text": speaker.issue_cause(issue),
+        "title": speaker.finding_title(issue),
+        "text": speaker.finding_cause(issue),
         "consumer": issue.bad_consumer.map(|one| speaker.client(one.client())),
         "evidence": facts(issue.evidence.iter().copied(), session, &scenario.program),
         "advice": issue.advice.as_ref().map(|missing| speaker.missing(missing)),

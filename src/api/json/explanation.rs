@@ -1,7 +1,7 @@
 //! The result of `lockstep explain` as JSON.
 
 use lockstep_analysis::counterfactual::verified_fixes_at;
-use lockstep_analysis::diagnose::issue_for;
+use lockstep_analysis::diagnose::finding_for;
 use lockstep_analysis::explain::{why, About, Explanation, Headline, Rule, Run};
 use lockstep_scenario::Program;
 use lockstep_sim::base::code::Code;
@@ -49,7 +49,7 @@ fn explanation_json(
             "effect_at_ms": attempt.with_ms,
         })
     });
-    let remedies = match issue_for(session, run, explanation) {
+    let remedies = match finding_for(session, run, explanation) {
         Some(issue) => remedies_json(&issue, program.until_ms, session, scenario),
         None => json!([]),
     };

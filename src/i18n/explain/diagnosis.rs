@@ -3,7 +3,7 @@
 use crate::clock;
 use crate::deployment::DeploymentText;
 use crate::explain::reason_text::ReasonText;
-use crate::issues::IssueText;
+use crate::findings::FindingText;
 use crate::limits::LimitsText;
 use crate::number;
 use crate::replication::ReplicationText;
@@ -527,10 +527,10 @@ impl Speaker<'_> {
                 let period = self.locale.span(self.world.shared.model.rebalance_wait_interval_ms);
                 match reason {
                     Reason::Rebalancing { .. } => {
-                        self.two(status, IssueText(self.locale).rebalance_period(&period))
+                        self.two(status, FindingText(self.locale).rebalance_period(&period))
                     }
                     Reason::LockHeld { gives_ms: Some(_), .. } => {
-                        self.two(status, IssueText(self.locale).unlock_delay().to_owned())
+                        self.two(status, FindingText(self.locale).unlock_delay().to_owned())
                     }
                     _ => status,
                 }

@@ -1,7 +1,7 @@
 //! Plain-text rendering of a complete explanation, as printed by the command line.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::diagnose::issue_for;
+use lockstep_analysis::diagnose::finding_for;
 use lockstep_analysis::explain::{Constant, Counted, Explanation, ResolveError, Run};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
@@ -150,7 +150,7 @@ impl Speaker<'_> {
         quoted: Quoted<'_>,
         until_ms: Ms,
     ) -> Vec<String> {
-        let Some(issue) = issue_for(session, run, explanation) else { return Vec::new() };
+        let Some(issue) = finding_for(session, run, explanation) else { return Vec::new() };
         let describe = |change: &Change| {
             if run.world.now_ms() < until_ms {
                 self.change_of(change, session.journal(), quoted)

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
 use crate::explain::{GuaranteeText, PageText};
-use crate::issues::IssueText;
+use crate::findings::FindingText;
 use crate::Locale;
 pub(crate) use text::OrderText;
 
@@ -55,7 +55,7 @@ impl OrderReport {
 
     /// Returns the parts after the heading, each with its label.
     pub fn sections(&self, locale: Locale) -> Vec<(&'static str, &[String])> {
-        let text = IssueText(locale);
+        let text = FindingText(locale);
         let all = [
             (text.why(), &self.reasons[..]),
             (OrderText(locale).counterexample(), self.counterexample.as_slice()),

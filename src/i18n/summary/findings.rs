@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
 use super::Reporter;
-use crate::issues::{is_only_trade_off, is_same_change, RemedyText};
+use crate::findings::{is_only_trade_off, is_same_change, RemedyText};
 use crate::sentence::Speaker;
 
 /// One cause. In all prose, backticks mark code.
@@ -132,12 +132,12 @@ impl Reporter<'_> {
         let mut example: Vec<String> =
             issue.example.iter().map(|one| speaker.example(one)).collect();
         example.push(speaker.first_cause(issue));
-        let mut checks = speaker.issue_checks(issue, session.journal(), &quoted);
+        let mut checks = speaker.finding_checks(issue, session.journal(), &quoted);
         checks.extend(issue.second_cause.map(|second| speaker.second_cause(second)));
 
         FindingReport {
-            title: speaker.issue_title(issue).to_owned(),
-            total: speaker.issue_total(issue),
+            title: speaker.finding_title(issue).to_owned(),
+            total: speaker.finding_total(issue),
             example: example.join(self.locale.pick(" ", "")),
             at_ms: example_ms.or(evidence.last().map(|moment| moment.at_ms)),
             group: issue.symptoms.first().and_then(|symptom| Some(symptom.group?.index())),

@@ -196,7 +196,7 @@ impl<'a> Reporter<'a> {
             until_ms: self.until_ms,
             stops: self.stops(),
             findings: None,
-            without_findings: self.speaker().without_issues(summary),
+            without_findings: self.speaker().without_findings(summary),
             is_conclusive: summary.is_conclusive(),
             order: Vec::new(),
             plan: None,

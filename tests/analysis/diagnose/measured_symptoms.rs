@@ -360,7 +360,7 @@ fn every_issue_of_the_corpus_has_a_cause_and_text_in_both_languages() {
         let mut faults = Vec::new();
         for issue in diagnosis_of(session, scenario.program.until_ms).findings {
             let [english, chinese] = Locale::ALL
-                .map(|locale| Speaker { world: session.world(), locale }.issue_summary(&issue));
+                .map(|locale| Speaker { world: session.world(), locale }.finding_summary(&issue));
             let unknown =
                 Speaker { world: session.world(), locale: Locale::En }.cause(&Cause::Unknown);
             if english.iter().any(|line| line.contains(&unknown)) || english == chinese {

@@ -51,7 +51,7 @@ fn every_issue_and_remedy_has_text_in_both_languages() {
             .flat_map(|issue| Locale::ALL.map(|locale| (issue, locale)))
         {
             let speaker = Speaker { world: scenario.session().world(), locale };
-            assert_ne!(speaker.issue_title(issue), "", "{}", issue.code());
+            assert_ne!(speaker.finding_title(issue), "", "{}", issue.code());
             for remedy in &issue.remedies {
                 let text = speaker.remedy(issue, remedy);
                 assert_eq!(text.measured.is_some(), remedy.change.is_some());

@@ -33,7 +33,7 @@ pub(super) struct Bucket<'a> {
 }
 
 impl<'a> Bucket<'a> {
-    /// Returns the occurrence that the issue describes.
+    /// Returns the occurrence that the finding describes.
     pub(super) fn example(&self) -> Option<&'a Occurrence> {
         self.subjects[0]
     }

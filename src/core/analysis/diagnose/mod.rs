@@ -1,7 +1,7 @@
 //! Diagnosis of a run. [`Diagnosis::of`] measures the symptoms, attributes each to a cause
 //! (`rules/`), adds the problems that no single message shows (`run_problems.rs`) and verifies fixes
 //! by replay (`fixes/`). Everything comes from observed behaviour, so a run in which nothing went
-//! wrong has no issues, whatever its settings.
+//! wrong has no findings, whatever its settings.
 
 mod blame;
 mod cause;
@@ -30,7 +30,7 @@ pub use replay::{Harm, Recurrence};
 pub use report::{Diagnosis, Finding};
 pub use rules::{causes_for, waits_for};
 pub use run_order::RunOrder;
-pub use subject::{issue_for, slow_call_remedy};
+pub use subject::{finding_for, slow_call_remedy};
 
 pub use crate::cause::Cause;
 use crate::index::FactIndex;

@@ -20,11 +20,11 @@ pub struct Remedy {
     pub topic: Option<TopicId>,
     /// The change to the scenario that was replayed; `None` if the model cannot express it.
     pub change: Option<Change>,
-    /// The symptoms of the issue that the replay reduced, with the totals of the whole run.
+    /// The symptoms of the finding that the replay reduced, with the totals of the whole run.
     pub effects: Vec<RemedyEffect>,
     /// The symptoms that the replay made worse.
     pub side_effects: Vec<RemedyEffect>,
-    /// Whether the issue is gone in the replay, rather than reduced.
+    /// Whether the finding is gone in the replay, rather than reduced.
     pub is_complete: bool,
     /// The time at which the waiting message goes on, for an action that ends an ongoing incident.
     pub resumes_at_ms: Option<Ms>,
@@ -75,17 +75,17 @@ pub struct RetryLimit {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plan {
     /// The remedies. One that helps only together with others has no effects of its own, and is not
-    /// among the remedies of any issue.
+    /// among the remedies of any finding.
     pub steps: Vec<Remedy>,
     /// The symptoms that the replay reduced.
     pub effects: Vec<RemedyEffect>,
     /// The symptoms that it made worse.
     pub side_effects: Vec<RemedyEffect>,
-    /// The reason, if the plan does not address the worst issue.
+    /// The reason, if the plan does not address the worst finding.
     pub unaddressed: Option<Unaddressed>,
 }
 
-/// The reason why a plan does not address an issue.
+/// The reason why a plan does not address an finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unaddressed {
     /// The failures ended and the retries succeeded, so no change is needed.

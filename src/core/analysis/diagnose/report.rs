@@ -18,15 +18,15 @@ use crate::index::FactIndex;
 use crate::measure::{Backlog, Measurement, Occurrence, Throughput};
 use crate::summary::Summary;
 
-/// Number of issues, worst first, for which changes are replayed.
+/// Number of findings, worst first, for which changes are replayed.
 const MAX_VERIFIED: usize = 12;
 /// The peak lag below which the capacity is not worth estimating.
 const MIN_OVERLOAD_LAG: u32 = 5;
 
-/// The diagnosis of a run. Every symptom belongs to exactly one issue, even if its cause is unknown.
+/// The diagnosis of a run. Every symptom belongs to exactly one finding, even if its cause is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnosis {
-    /// One issue for each cause, worst first; empty only if the run has no symptoms.
+    /// One finding for each cause, worst first; empty only if the run has no symptoms.
     pub findings: Vec<Finding>,
     /// The figures of the run.
     pub summary: Summary,
@@ -39,11 +39,11 @@ pub struct Diagnosis {
     /// The consumer groups whose traffic exceeds their capacity, though not steadily enough for the lag
     /// to be a symptom.
     pub overloads: Vec<(GroupId, Throughput)>,
-    /// The large backlogs, whether or not they are part of an issue.
+    /// The large backlogs, whether or not they are part of an finding.
     pub backlogs: Vec<Backlog>,
-    /// The cause of the longest stall, if that is too short to be an issue.
+    /// The cause of the longest stall, if that is too short to be an finding.
     pub pause: Option<Cause>,
-    /// Circumstances that are no issue but may surprise, each with a message that it concerns.
+    /// Circumstances that are no finding but may surprise, each with a message that it concerns.
     pub notes: Vec<(MsgId, Refinement)>,
     /// Whether the run is so large that only some changes were replayed.
     pub has_untried_changes: bool,
@@ -76,11 +76,11 @@ pub struct Finding {
     pub factor: Option<RootFactor>,
     /// The symptom of the message that `cause` and `evidence` describe.
     pub example: Option<Observation>,
-    /// The kinds of change that were replayed and did not help; `None` if the issue's changes have
+    /// The kinds of change that were replayed and did not help; `None` if the finding's changes have
     /// not been replayed.
     pub ineffective: Option<Vec<RemedyKind>>,
     /// The consumer that keeps crashing, or without whose failures or slow calls a replay has far less
-    /// of the issue.
+    /// of the finding.
     pub bad_consumer: Option<BadConsumer>,
     /// For an overload, the consumer whose stop the check removes.
     pub stopped_consumer: Option<ClientId>,
@@ -166,25 +166,25 @@ impl Finding {
     }
 }
 
-/// Replays the run without the causes of `buckets`. Returns the corrected buckets and their issues.
+/// Replays the run without the causes of `buckets`. Returns the corrected buckets and their findings.
 pub(super) fn test_causes<'a>(
     measurement: &'a Measurement<'_>,
     buckets: Vec<Bucket<'a>>,
 ) -> (Vec<Bucket<'a>>, Vec<Finding>) {
-    let with_issue = |(bucket, second_cause)| {
-        let issue = Finding { second_cause, ..Finding::new(&bucket) };
-        (bucket, issue)
+    let with_finding = |(bucket, second_cause)| {
+        let finding = Finding { second_cause, ..Finding::new(&bucket) };
+        (bucket, finding)
     };
-    blame::test_causes(measurement, buckets).into_iter().map(with_issue).unzip()
+    blame::test_causes(measurement, buckets).into_iter().map(with_finding).unzip()
 }
 
-/// Returns the cause of the longest stall of a run in which no stall is an issue.
+/// Returns the cause of the longest stall of a run in which no stall is an finding.
 fn cause_of_pause(measurement: &Measurement<'_>) -> Option<Cause> {
     let stalls = measurement.occurrences.iter().filter(|one| one.is_stall());
     let longest = stalls.max_by_key(|one| one.duration_ms())?;
     let context = Context::new(&measurement.observer, Some(measurement.session));
 
-    // A cause that would have made the stall an issue was refuted by a replay.
+    // A cause that would have made the stall an finding was refuted by a replay.
     let refuted = rules::attribute(&context, longest);
     let listed = Occurrence { is_minor: false, ..longest.clone() };
     Some(rules::attribute_if(&context, &listed, &|found| Some(found) != refuted.as_ref())?.cause)
@@ -203,7 +203,7 @@ impl Diagnosis {
         Self::verified(&Measurement::of(session, index, until_ms), now_ms.min(until_ms), |_| ())
     }
 
-    /// Like [`Self::of`]. If there are issues, `preview` gets them before their fixes are replayed.
+    /// Like [`Self::of`]. If there are findings, `preview` gets them before their fixes are replayed.
     pub fn with_preview(
         session: &Session,
         index: &FactIndex,
@@ -222,7 +222,7 @@ impl Diagnosis {
         preview(&diagnosis);
 
         (buckets, diagnosis.findings) = test_causes(measurement, buckets);
-        // A short stall is an issue only as long as it has a cause.
+        // A short stall is an finding only as long as it has a cause.
         if buckets.is_empty() {
             return Self::new(measurement, Vec::new());
         }
@@ -234,7 +234,7 @@ impl Diagnosis {
             .findings
             .iter_mut()
             .zip(verified)
-            .map(|(issue, bucket)| verifier.complete(issue, bucket));
+            .map(|(finding, bucket)| verifier.complete(finding, bucket));
         let options: Vec<_> = options.collect();
         verifier.plan(&mut diagnosis, options);
         diagnosis.has_untried_changes = verifier.has_untried_changes();
@@ -244,8 +244,8 @@ impl Diagnosis {
     /// Like [`Self::of`], with only the replays that test the causes.
     pub fn with_tested_causes(session: &Session, index: &FactIndex, until_ms: Ms) -> Self {
         let measurement = Measurement::of(session, index, until_ms);
-        let (_, issues) = test_causes(&measurement, grouping::by_cause(&measurement));
-        Self::new(&measurement, issues)
+        let (_, findings) = test_causes(&measurement, grouping::by_cause(&measurement));
+        Self::new(&measurement, findings)
     }
 
     /// Like [`Self::of`], without any replay: there are no fixes or checks, and causes are untested.
@@ -254,18 +254,18 @@ impl Diagnosis {
         Self::new(&measurement, grouping::by_cause(&measurement).iter().map(Finding::new).collect())
     }
 
-    fn new(measurement: &Measurement<'_>, issues: Vec<Finding>) -> Self {
+    fn new(measurement: &Measurement<'_>, findings: Vec<Finding>) -> Self {
         let summary = Summary::measured(measurement);
 
         let mut overloads = Vec::new();
         for (tally, group) in measurement.tallies.iter().zip(&summary.groups) {
-            let mut symptoms = issues.iter().flat_map(|issue| &issue.symptoms);
+            let mut symptoms = findings.iter().flat_map(|finding| &finding.symptoms);
             let has_backlog = symptoms
                 .any(|one| one.kind == SymptomKind::GrowingLag && one.group == Some(tally.group));
             if !has_backlog && group.figures.peak_lag >= MIN_OVERLOAD_LAG {
-                // The failures of an issue need not go on with the traffic.
+                // The failures of an finding need not go on with the traffic.
                 let is_lasting = |limit: &Throughput| {
-                    limit.is_overloaded() && (issues.is_empty() || !limit.is_limited_by_pauses())
+                    limit.is_overloaded() && (findings.is_empty() || !limit.is_limited_by_pauses())
                 };
                 let limit = Throughput::of(measurement, tally.group).filter(is_lasting);
                 overloads.extend(limit.map(|limit| (tally.group, limit)));
@@ -273,9 +273,9 @@ impl Diagnosis {
         }
         overloads.dedup();
 
-        let has_stall = issues
+        let has_stall = findings
             .iter()
-            .flat_map(|issue| &issue.symptoms)
+            .flat_map(|finding| &finding.symptoms)
             .any(|one| one.kind == SymptomKind::Stalled);
         Self {
             pause: if has_stall { None } else { cause_of_pause(measurement) },
@@ -285,7 +285,7 @@ impl Diagnosis {
                 .iter()
                 .filter_map(|tally| Backlog::of(measurement, tally))
                 .collect(),
-            findings: issues,
+            findings,
             summary,
             plan: Plan::default(),
             recommended: Vec::new(),
@@ -303,8 +303,8 @@ impl Diagnosis {
         self.recommended.iter().try_fold(source.to_owned(), apply)
     }
 
-    /// Iterates over the symptoms of all issues.
+    /// Iterates over the symptoms of all findings.
     pub fn symptoms(&self) -> impl Iterator<Item = &Observation> {
-        self.findings.iter().flat_map(|issue| &issue.symptoms)
+        self.findings.iter().flat_map(|finding| &finding.symptoms)
     }
 }

@@ -82,11 +82,11 @@ fn first_in_queue(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option<
     }
 }
 
-/// Returns the worst issue of the message behind an explanation, as a [`Diagnosis`](super::Diagnosis)
+/// Returns the worst finding of the message behind an explanation, as a [`Diagnosis`](super::Diagnosis)
 /// up to the explained time has it, with its remedies. `run` is the state of `session` at that time.
 ///
-/// A wait that is too short to be an issue so far gets the first remedy of its cause, without a replay.
-pub fn issue_for(session: &Session, run: &Run<'_>, explanation: &Explanation) -> Option<Finding> {
+/// A wait that is too short to be an finding so far gets the first remedy of its cause, without a replay.
+pub fn finding_for(session: &Session, run: &Run<'_>, explanation: &Explanation) -> Option<Finding> {
     let subject = Subject::of(run, explanation)?;
     let now_ms = run.world.now_ms();
     let measurement = Measurement::of(session, run.fact_index, now_ms);
@@ -97,20 +97,20 @@ pub fn issue_for(session: &Session, run: &Run<'_>, explanation: &Explanation) ->
 
     let buckets = grouping::by_cause(&measurement);
     if !buckets.iter().any(is_own) {
-        return early_issue(observer, &subject);
+        return early_finding(observer, &subject);
     }
 
-    let (buckets, mut issues) = test_causes(&measurement, buckets);
+    let (buckets, mut findings) = test_causes(&measurement, buckets);
     let index = buckets.iter().position(is_own)?;
     let summary = Summary::measured(&measurement);
-    let mut issue = issues.swap_remove(index);
+    let mut finding = findings.swap_remove(index);
     Verifier::new(&measurement, &buckets, index + 1, &summary, now_ms)
-        .complete(&mut issue, &buckets[index]);
-    Some(issue)
+        .complete(&mut finding, &buckets[index]);
+    Some(finding)
 }
 
 /// Returns the remedy for a listener call that is far slower than usual and holds its queue at `at_ms`,
-/// whether or not it is an issue. Its change has not been replayed.
+/// whether or not it is an finding. Its change has not been replayed.
 pub fn slow_call_remedy(run: &Run<'_>, at_ms: Ms) -> Option<Remedy> {
     let observer = Observer::new(*run, at_ms.max(run.now_ms()));
     let (client, _) = slow_calls(&observer, at_ms).into_iter().next()?;
@@ -118,14 +118,14 @@ pub fn slow_call_remedy(run: &Run<'_>, at_ms: Ms) -> Option<Remedy> {
     first_remedy(&observer, &bucket, observer.group_of(client)).filter(|one| one.change.is_some())
 }
 
-fn early_issue(observer: &Observer<'_>, subject: &Subject) -> Option<Finding> {
+fn early_finding(observer: &Observer<'_>, subject: &Subject) -> Option<Finding> {
     let group = subject.group?;
     let bucket = bucket_of(observer, cause_of_wait(observer, group, subject.queue?)?);
     let remedy = first_remedy(observer, &bucket, group)?;
 
-    let mut issue = Finding::new(&bucket);
-    issue.remedies.push(Remedy { change: None, ..remedy });
-    Some(issue)
+    let mut finding = Finding::new(&bucket);
+    finding.remedies.push(Remedy { change: None, ..remedy });
+    Some(finding)
 }
 
 /// Returns what holds up a queue: a slow call, an obstacle or a failing message.

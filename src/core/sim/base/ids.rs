@@ -25,7 +25,7 @@ id!(/** One consumer process: one client instance in one consumer group. */ Clie
 id!(/** A broker. */ BrokerId(u8));
 id!(/** A proxy. */ ProxyId(u8));
 id!(/** A message as the application built it; copies of it in the store share this id. */ MsgId(u32));
-id!(/** A message group (or the series of the messages that have none). */ SeriesId(u16));
+id!(/** A series of messages, with or without a message group. */ SeriesId(u16));
 id!(/** A record's index in one broker's commit log. */ RecordId(u32));
 
 /// One queue of a topic on one broker. Sorts by topic, broker, id, as RocketMQ's

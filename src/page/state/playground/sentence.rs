@@ -166,7 +166,7 @@ impl<'a> Writer<'a> {
             return Some(self.words.retries_exhausted());
         }
 
-        Some(self.words.cause(self.speaker.issue_title(issue)))
+        Some(self.words.cause(self.speaker.finding_title(issue)))
     }
 
     /// Names the message that was processed although the claim's message never was.

@@ -67,7 +67,7 @@ impl Why {
             Cause::Unknown => None,
             // The issue's example may be in another message group than the sentence's.
             Cause::Broken { root_cause, .. } => Some(explainer.speaker.root_cause(&root_cause)),
-            _ => Some(explainer.speaker.issue_cause(issue)),
+            _ => Some(explainer.speaker.finding_cause(issue)),
         });
         let (cause, lesson) = match *consequence {
             Consequence::Anomaly(entry) => match entry.mark {

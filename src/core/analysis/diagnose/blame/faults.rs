@@ -104,7 +104,7 @@ impl BlameCheck<'_> {
     }
 
     /// Notes the causes in a replay without the faults of `blame`. An occurrence that cites no fault
-    /// counts with the others of its issue, unless that blames a setting.
+    /// counts with the others of its finding, unless that blames a setting.
     fn note_second_causes(&mut self, blame: &Blame, replay: &Replay<'_>) {
         let blames = &self.faults.blames;
         let mut keys = Vec::new();
@@ -114,8 +114,8 @@ impl BlameCheck<'_> {
         }
 
         let seconds = self.second_causes(replay, |index, key| {
-            let goes_with_issue = blames[index].is_empty() && !self.settings.has_tested(key);
-            (blames[index] == *blame || goes_with_issue) && keys.contains(&key)
+            let goes_with_finding = blames[index].is_empty() && !self.settings.has_tested(key);
+            (blames[index] == *blame || goes_with_finding) && keys.contains(&key)
         });
         self.seconds.extend(seconds);
     }

@@ -46,7 +46,7 @@ pub(super) fn test_causes<'a>(
 struct BlameCheck<'a> {
     measurement: &'a Measurement<'a>,
     context: Context<'a>,
-    /// The number of replays for faults, and for settings, starting with those of the worst issues.
+    /// The number of replays for faults, and for settings, starting with those of the worst findings.
     max_replays: usize,
     settings: settings::Tests,
     faults: faults::Tests,

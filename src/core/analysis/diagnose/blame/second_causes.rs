@@ -12,16 +12,16 @@ use crate::diagnose::grouping::{bucket_key, Bucket};
 use crate::diagnose::{Cause, SymptomKind};
 use crate::measure::Measurement;
 
-/// Another cause that brings about some occurrences of an issue on its own.
+/// Another cause that brings about some occurrences of an finding on its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SecondCause {
     /// The cause, as it appears in a replay without the first.
     pub cause: Cause,
-    /// Whether `cause` is the example of another issue instead, because the replay has other processes.
-    pub is_of_other_issue: bool,
+    /// Whether `cause` is the example of another finding instead, because the replay has other processes.
+    pub is_of_other_finding: bool,
     /// The number of these occurrences.
     pub count: u32,
-    /// Whether the example of the issue is one of them.
+    /// Whether the example of the finding is one of them.
     pub has_example: bool,
 }
 
@@ -97,10 +97,10 @@ impl SecondCauses {
         let world = run.session.world();
         let described = |pair: &Pair| {
             let examples = buckets.iter().map(|other| &other.examples[0]);
-            let of_issue = || examples.clone().find(|one| one.key(world) == pair.second);
-            let cause = pair.cause.or_else(|| Some(of_issue()?.cause)).unwrap_or(Cause::Unknown);
-            let is_of_other_issue = pair.cause.is_none();
-            SecondCause { cause, is_of_other_issue, count: 0, has_example: false }
+            let of_finding = || examples.clone().find(|one| one.key(world) == pair.second);
+            let cause = pair.cause.or_else(|| Some(of_finding()?.cause)).unwrap_or(Cause::Unknown);
+            let is_of_other_finding = pair.cause.is_none();
+            SecondCause { cause, is_of_other_finding, count: 0, has_example: false }
         };
 
         let mut all: Vec<(Key, SecondCause)> = Vec::new();
@@ -125,7 +125,7 @@ impl SecondCauses {
                 all.push((pair.second, described(pair)));
             }
 
-            // A message that several others overtake counts once, as in the issue's total.
+            // A message that several others overtake counts once, as in the finding's total.
             let stall = one.is_stall().then_some(pair.index);
             let is_new = counted.insert((position, one.kind, one.group, one.msg, stall));
             let second = &mut all[position].1;

@@ -12,8 +12,8 @@ use crate::measure::Proof;
 
 /// The number of steps that may be added for capacity.
 const MAX_CAPACITY_STEPS: usize = 3;
-/// The number of issues of a plan's run, worst first, whose remedies are tried.
-const MAX_ISSUES: usize = 2;
+/// The number of findings of a plan's run, worst first, whose remedies are tried.
+const MAX_FINDINGS: usize = 2;
 
 impl Verifier<'_> {
     /// Adds capacity until the run with these steps has no growing lag and some headroom, if possible.
@@ -64,7 +64,7 @@ impl Verifier<'_> {
         let has_symptom = |bucket: &Bucket<'_>| bucket.example().is_some();
         for (key, step) in self.next_steps(&steps, Proof::Overload, has_symptom).unwrap_or_default()
         {
-            if outcome.issue(key).is_none() || steps.iter().any(|known| known.kind == step.kind) {
+            if outcome.finding(key).is_none() || steps.iter().any(|known| known.kind == step.kind) {
                 continue;
             }
             // The duplicates that a plan adds are its side effect, and no reason for another step.
@@ -106,7 +106,7 @@ impl Verifier<'_> {
         Some(longer)
     }
 
-    /// Returns the unverified remedies of some issues of the run with these steps.
+    /// Returns the unverified remedies of some findings of the run with these steps.
     fn next_steps(
         &self,
         steps: &[Remedy],
@@ -126,7 +126,7 @@ impl Verifier<'_> {
 
         let mut found = Vec::new();
         for bucket in
-            grouping::by_cause(&measurement).into_iter().filter(is_wanted).take(MAX_ISSUES)
+            grouping::by_cause(&measurement).into_iter().filter(is_wanted).take(MAX_FINDINGS)
         {
             let scope = Scope::new(&measurement.observer, &bucket);
             for candidate in scope.open_candidates(&bucket.examples) {

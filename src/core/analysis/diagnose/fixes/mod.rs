@@ -1,4 +1,4 @@
-//! Finds the remedies of an issue and the checks of its cause, each verified by replaying the run.
+//! Finds the remedies of an finding and the checks of its cause, each verified by replaying the run.
 
 mod bad_consumers;
 mod broker_changes;
@@ -73,12 +73,12 @@ impl RemedyKind {
     }
 }
 
-/// The parts of a run that an issue affects, to all of which a change applies.
+/// The parts of a run that an finding affects, to all of which a change applies.
 struct Scope<'a> {
     observer: &'a Observer<'a>,
     run: &'a Run<'a>,
     occurrences: &'a [&'a Occurrence],
-    /// The occurrences of all issues; empty unless the operator can act on this run.
+    /// The occurrences of all findings; empty unless the operator can act on this run.
     run_occurrences: &'a [Occurrence],
     example: Option<&'a Occurrence>,
     /// The crash loop that the example is part of.

@@ -63,13 +63,13 @@ fn call_times_ms(measurement: &Measurement<'_>) -> i64 {
 
 /// The result of a run, as far as verification compares it.
 pub(super) struct Outcome {
-    /// For each issue, the weights of its occurrences by kind.
-    issues: Vec<(Key, Vec<(SymptomKind, i64)>)>,
+    /// For each finding, the weights of its occurrences by kind.
+    findings: Vec<(Key, Vec<(SymptomKind, i64)>)>,
     /// The amount of each kind of symptom, as in [`RemedyEffect`].
     amounts: Vec<(SymptomKind, i64)>,
     /// The first pair that is out of order in each series, in the store or in a consumer group.
     inversions: Vec<(bool, [Label; 2])>,
-    /// The issues of the original run whose examples are no smaller in this one.
+    /// The findings of the original run whose examples are no smaller in this one.
     pub same_examples: Vec<Key>,
     /// The number of dead letters that are not poison messages.
     good_dead_letters: usize,
@@ -108,13 +108,13 @@ impl Outcome {
         buckets: &[Bucket<'_>],
         summary: Summary,
     ) -> Self {
-        let (mut issues, mut amounts, mut inversions) =
+        let (mut findings, mut amounts, mut inversions) =
             (Vec::new(), Vec::new(), Vec::<(bool, [Label; 2])>::new());
         for bucket in buckets {
             let mut weights = Vec::new();
             bucket.occurrences.iter().for_each(|one| add(&mut weights, one.kind, weight(one)));
             weights.order_by_key(|(kind, _)| kind.rank());
-            issues.push((bucket.key, weights));
+            findings.push((bucket.key, weights));
             let symptoms = bucket
                 .symptoms()
                 .into_iter()
@@ -148,7 +148,7 @@ impl Outcome {
         Self {
             throughputs: groups.into_iter().filter_map(throughput).collect(),
             lagging: lagging.into_iter().map(|group| shared.group(group).name.clone()).collect(),
-            issues,
+            findings,
             amounts,
             good_dead_letters,
             hindered_sends: hindered_sends(measurement),
@@ -185,13 +185,13 @@ impl Outcome {
         })
     }
 
-    pub(super) fn issue(&self, key: Key) -> Option<&[(SymptomKind, i64)]> {
-        self.issues.iter().find(|(of, _)| *of == key).map(|(_, weights)| &weights[..])
+    pub(super) fn finding(&self, key: Key) -> Option<&[(SymptomKind, i64)]> {
+        self.findings.iter().find(|(of, _)| *of == key).map(|(_, weights)| &weights[..])
     }
 
-    /// Returns the number of times that a message overtakes another because of an issue.
+    /// Returns the number of times that a message overtakes another because of an finding.
     pub(super) fn disorder(&self, key: Key) -> i64 {
-        get(self.issue(key).unwrap_or_default(), SymptomKind::Reordered)
+        get(self.finding(key).unwrap_or_default(), SymptomKind::Reordered)
     }
 
     /// Compares the amount of one kind of symptom with that in `after`.
@@ -321,12 +321,12 @@ impl Outcome {
     }
 
     pub(super) fn has_symptoms(&self) -> bool {
-        self.issues.iter().any(|(_, weights)| !weights.is_empty())
+        self.findings.iter().any(|(_, weights)| !weights.is_empty())
     }
 
-    /// Whether this run has an issue that `other` lacks.
-    pub(super) fn has_other_issue_than(&self, other: &Self) -> bool {
-        self.issues.iter().any(|(key, _)| other.issue(*key).is_none())
+    /// Whether this run has an finding that `other` lacks.
+    pub(super) fn has_other_finding_than(&self, other: &Self) -> bool {
+        self.findings.iter().any(|(key, _)| other.finding(*key).is_none())
     }
 
     /// Whether more messages are processed in `after`.
@@ -334,15 +334,15 @@ impl Outcome {
         after.summary.total().processed > self.summary.total().processed
     }
 
-    /// Returns the weight of one kind of symptom over all issues.
+    /// Returns the weight of one kind of symptom over all findings.
     pub(super) fn total(&self, kind: SymptomKind) -> i64 {
-        self.issues.iter().map(|(_, weights)| get(weights, kind)).sum()
+        self.findings.iter().map(|(_, weights)| get(weights, kind)).sum()
     }
 
-    /// Returns the share of an issue that remains in `after`, in percent, if the change helped.
-    /// A check must halve the issue.
+    /// Returns the share of an finding that remains in `after`, in percent, if the change helped.
+    /// A check must halve the finding.
     pub(super) fn remaining(&self, key: Key, after: &Self, is_remedy: bool) -> Option<i64> {
-        let own = self.issue(key)?;
+        let own = self.finding(key)?;
 
         // A symptom that only loses its cause is still there.
         let is_stall = matches!(own, [(SymptomKind::Stalled, _)]);
@@ -354,9 +354,9 @@ impl Outcome {
             return None;
         }
 
-        let left = after.issue(key);
+        let left = after.finding(key);
         let share = |(kind, before): &(SymptomKind, i64)| {
-            // What the issue lost must not have gone to other issues.
+            // What the finding lost must not have gone to other findings.
             let moved = after.total(*kind) - (self.total(*kind) - before);
             let left = left.map_or(0, |left| get(left, *kind));
             100 * if *kind == SymptomKind::Redelivered { left } else { left.max(moved) }

@@ -1,4 +1,4 @@
-//! Chooses the plan: for each issue its best remedy or, if none suffices, a combination. The plan is
+//! Chooses the plan: for each finding its best remedy or, if none suffices, a combination. The plan is
 //! replayed as a whole, and every step that makes no difference to it is left out. A plan that does
 //! harm is never chosen.
 
@@ -13,7 +13,7 @@ use crate::counterfactual::Change;
 use crate::diagnose::cause::Key;
 use crate::diagnose::{Diagnosis, Finding, Plan, Remedy, RemedyKind, SymptomKind, Unaddressed};
 
-/// The remedies of one issue from which the plan chooses.
+/// The remedies of one finding from which the plan chooses.
 #[derive(Clone)]
 pub(in crate::diagnose) struct Options {
     key: Key,
@@ -22,27 +22,27 @@ pub(in crate::diagnose) struct Options {
     /// The changes to combine, whether or not they help alone.
     parts: Vec<Remedy>,
     is_about_order: bool,
-    /// Whether the issue is bad enough for its remedy to be worth a stall or a duplicate.
+    /// Whether the finding is bad enough for its remedy to be worth a stall or a duplicate.
     is_severe: bool,
 }
 
 impl Options {
     pub(super) fn new(
-        issue: &Finding,
+        finding: &Finding,
         mut singles: Vec<Remedy>,
         mut all_parts: Vec<Remedy>,
     ) -> Self {
         singles.retain(|one| !one.kind.is_trade_off());
         all_parts.retain(Remedy::can_be_combined);
 
-        let is_about_order = issue.symptoms.iter().any(|one| one.kind == SymptomKind::Reordered);
-        let is_severe = issue.symptoms.iter().any(|one| {
+        let is_about_order = finding.symptoms.iter().any(|one| one.kind == SymptomKind::Reordered);
+        let is_severe = finding.symptoms.iter().any(|one| {
             one.kind.rank() < SymptomKind::Stalled.rank() || one.kind == SymptomKind::GrowingLag
         });
         let mut options =
-            Self { key: issue.key, singles, parts: Vec::new(), is_about_order, is_severe };
-        // An issue without a symptom has nothing that a plan could be measured by.
-        if issue.symptoms.is_empty() && issue.still_out_of_order.is_none() {
+            Self { key: finding.key, singles, parts: Vec::new(), is_about_order, is_severe };
+        // An finding without a symptom has nothing that a plan could be measured by.
+        if finding.symptoms.is_empty() && finding.still_out_of_order.is_none() {
             options.singles.retain(|remedy| {
                 matches!(remedy.kind, RemedyKind::SendTimeout | RemedyKind::AnswerChecks)
             });
@@ -59,22 +59,22 @@ impl Options {
         options
     }
 
-    /// Whether a step is one of the issue's own remedies.
+    /// Whether a step is one of the finding's own remedies.
     fn has(&self, step: &Remedy) -> bool {
         self.singles.iter().chain(&self.parts).any(|one| one.kind == step.kind)
     }
 }
 
 impl Verifier<'_> {
-    /// Adds the plan to a diagnosis whose issues have these options.
+    /// Adds the plan to a diagnosis whose findings have these options.
     pub(in crate::diagnose) fn plan(&mut self, diagnosis: &mut Diagnosis, options: Vec<Options>) {
         self.replays_left = self.replays_left.saturating_add(self.limits.plan);
         let mut steps = self.choose_steps(&diagnosis.findings, &options);
         steps.order_by_key(|step| position_in_table(&diagnosis.findings, step));
 
         drop_contradictions(&mut diagnosis.findings, &steps);
-        for issue in &mut diagnosis.findings {
-            issue.open_remedy = self.open_remedy(issue, &steps);
+        for finding in &mut diagnosis.findings {
+            finding.open_remedy = self.open_remedy(finding, &steps);
         }
 
         // The figures are those of the steps in their final order.
@@ -84,7 +84,7 @@ impl Verifier<'_> {
             return;
         };
 
-        let remedies = diagnosis.findings.iter_mut().flat_map(|issue| &mut issue.remedies);
+        let remedies = diagnosis.findings.iter_mut().flat_map(|finding| &mut finding.remedies);
         for remedy in remedies {
             remedy.is_recommended = steps.iter().any(|step| step.change == remedy.change);
         }
@@ -123,31 +123,32 @@ impl Verifier<'_> {
         (diagnosis.recommended, diagnosis.after) = (changes, Some(after.summary.clone()));
     }
 
-    /// Returns the index of an issue's first remedy against its cause, unless the steps remove that.
-    fn open_remedy(&mut self, issue: &Finding, steps: &[Remedy]) -> Option<usize> {
+    /// Returns the index of an finding's first remedy against its cause, unless the steps remove that.
+    fn open_remedy(&mut self, finding: &Finding, steps: &[Remedy]) -> Option<usize> {
         let is_lasting = |one: &Remedy| one.kind.removes_cause() && !one.is_temporary_limit();
-        let first = issue.remedies.iter().position(is_lasting)?;
+        let first = finding.remedies.iter().position(is_lasting)?;
 
         let mut lasting = Vec::from_iter(steps.iter().filter(|step| is_lasting(step)).cloned());
-        let is_own = |step: &Remedy| issue.remedies.iter().any(|one| one.change == step.change);
+        let is_own = |step: &Remedy| finding.remedies.iter().any(|one| one.change == step.change);
         if lasting.iter().any(is_own) {
             return None;
         }
 
         // Faster consumers only hide another cause.
         lasting.retain(|step| !step.kind.adds_capacity());
-        let is_gone = self.replay_steps(&lasting).is_some_and(|run| run.issue(issue.key).is_none());
+        let is_gone =
+            self.replay_steps(&lasting).is_some_and(|run| run.finding(finding.key).is_none());
         (!is_gone).then_some(first)
     }
 
-    /// Returns the fewest steps that help with the issues, worst first.
-    fn choose_steps(&mut self, issues: &[Finding], options: &[Options]) -> Vec<Remedy> {
+    /// Returns the fewest steps that help with the findings, worst first.
+    fn choose_steps(&mut self, findings: &[Finding], options: &[Options]) -> Vec<Remedy> {
         let before = Rc::clone(&self.before);
         let mut outcome = Rc::clone(&before);
         let mut steps = Vec::new();
         for options in options {
-            // The steps for a worse issue may have removed this one too.
-            if outcome.issue(options.key).is_none() {
+            // The steps for a worse finding may have removed this one too.
+            if outcome.finding(options.key).is_none() {
                 continue;
             }
             if let Some(longer) = self.address(&steps, &outcome, options.clone()) {
@@ -164,12 +165,13 @@ impl Verifier<'_> {
                 && !before.is_harmed(after, false)
                 && whole.side_effects(after, false).is_empty()
                 && (whole.has_lost_headroom || !after.has_lost_headroom)
-                && !after.has_other_issue_than(&whole)
+                && !after.has_other_finding_than(&whole)
         };
         let mut steps = self.smallest(steps, is_as_good);
 
-        let hidden = self.steps_against_hidden_causes(issues, &steps);
-        for step in steps_against_chance(issues, options).into_iter().chain(hidden.iter().copied())
+        let hidden = self.steps_against_hidden_causes(findings, &steps);
+        for step in
+            steps_against_chance(findings, options).into_iter().chain(hidden.iter().copied())
         {
             let has = |kind| steps.iter().any(|known| known.kind == kind);
             let is_useless = step.kind == RemedyKind::AwaitTermination
@@ -187,10 +189,10 @@ impl Verifier<'_> {
         steps
     }
 
-    /// Returns the first remedy of each issue that is gone only because idempotence hides its duplicates.
+    /// Returns the first remedy of each finding that is gone only because idempotence hides its duplicates.
     fn steps_against_hidden_causes<'i>(
         &mut self,
-        issues: &'i [Finding],
+        findings: &'i [Finding],
         steps: &[Remedy],
     ) -> Vec<&'i Remedy> {
         let is_lasting_setting = |one: &&Remedy| {
@@ -199,12 +201,13 @@ impl Verifier<'_> {
                 && one.change.as_ref().is_some_and(|change| !change.is_now())
                 && steps.iter().all(|step| step.kind != one.kind)
         };
-        let has_duplicates =
-            |issue: &&Finding| issue.symptoms.iter().any(|one| one.kind == SymptomKind::Duplicated);
+        let has_duplicates = |finding: &&Finding| {
+            finding.symptoms.iter().any(|one| one.kind == SymptomKind::Duplicated)
+        };
         let mut firsts = Vec::new();
-        for issue in issues.iter().filter(has_duplicates) {
+        for finding in findings.iter().filter(has_duplicates) {
             firsts.extend(
-                issue.remedies.first().filter(is_lasting_setting).map(|one| (issue.key, one)),
+                finding.remedies.first().filter(is_lasting_setting).map(|one| (finding.key, one)),
             );
         }
 
@@ -215,7 +218,7 @@ impl Verifier<'_> {
         }
 
         let without = self.replay_steps(&rest).unwrap_or_else(|| Rc::clone(&self.before));
-        firsts.retain(|(key, _)| without.issue(*key).is_some());
+        firsts.retain(|(key, _)| without.finding(*key).is_some());
         firsts.into_iter().map(|(_, remedy)| remedy).collect()
     }
 
@@ -241,7 +244,7 @@ impl Verifier<'_> {
         }
     }
 
-    /// Returns the steps, whose run has this outcome, with the best harmless option for an issue.
+    /// Returns the steps, whose run has this outcome, with the best harmless option for an finding.
     fn address(
         &mut self,
         steps: &[Remedy],
@@ -295,7 +298,7 @@ impl Verifier<'_> {
         None
     }
 
-    /// Returns the fewest parts that together remove an issue.
+    /// Returns the fewest parts that together remove an finding.
     fn combination(&mut self, options: &Options) -> Option<Vec<Remedy>> {
         let mut parts: Vec<Remedy> = Vec::new();
         for part in &options.parts {
@@ -319,7 +322,7 @@ impl Verifier<'_> {
 
             is_worthwhile
                 && !after.has_new_violation
-                && after.issue(options.key).is_none()
+                && after.finding(options.key).is_none()
                 && before.remaining(options.key, after, false).is_some()
         };
         removes(&all).then(|| self.smallest(parts, removes))
@@ -363,7 +366,7 @@ impl Verifier<'_> {
     }
 }
 
-/// Whether the worst kind of symptom that differs is rarer in `after` or, if none differs, an issue
+/// Whether the worst kind of symptom that differs is rarer in `after` or, if none differs, an finding
 /// is gone. A dead letter is no loss if it releases the messages behind it.
 pub(super) fn is_better(before: &Outcome, after: &Outcome) -> bool {
     let gives_up = after.total(SymptomKind::Failing) < before.total(SymptomKind::Failing);
@@ -376,18 +379,18 @@ pub(super) fn is_better(before: &Outcome, after: &Outcome) -> bool {
         (effect.after < effect.before || is_worse).then_some(!is_worse)
     });
     !after.has_new_violation
-        && verdicts.next().unwrap_or_else(|| before.has_other_issue_than(after))
+        && verdicts.next().unwrap_or_else(|| before.has_other_finding_than(after))
 }
 
 /// Returns the steps that a plan needs even if its replay escapes a fault by chance: faster consumers
 /// hide that a message group is spread over queues, the next crash is no deployment, and the next
 /// shutdown meets a running call.
-fn steps_against_chance<'a>(issues: &'a [Finding], options: &'a [Options]) -> Vec<&'a Remedy> {
+fn steps_against_chance<'a>(findings: &'a [Finding], options: &'a [Options]) -> Vec<&'a Remedy> {
     let mut needed = Vec::new();
-    for issue in issues {
+    for finding in findings {
         let is_unavoidable =
-            issue.remedies.first().is_some_and(|one| one.kind == RemedyKind::Idempotence);
-        needed.extend(issue.remedies.iter().filter(|one| match one.kind {
+            finding.remedies.first().is_some_and(|one| one.kind == RemedyKind::Idempotence);
+        needed.extend(finding.remedies.iter().filter(|one| match one.kind {
             RemedyKind::HashSelector => true,
             RemedyKind::Idempotence | RemedyKind::GracefulShutdown => is_unavoidable,
             _ => false,
@@ -404,7 +407,7 @@ fn steps_against_chance<'a>(issues: &'a [Finding], options: &'a [Options]) -> Ve
 /// can process them before they are skipped, but in production only the offset reset recovers them.
 fn left_to_reset(
     kind: SymptomKind,
-    issues: &[Finding],
+    findings: &[Finding],
     options: &[Options],
     steps: &[Remedy],
 ) -> i64 {
@@ -413,35 +416,39 @@ fn left_to_reset(
     }
 
     let mut count = 0;
-    for (issue, options) in issues.iter().zip(options) {
-        let has_reset = issue.remedies.iter().any(|one| one.kind == RemedyKind::ResetOffset);
+    for (finding, options) in findings.iter().zip(options) {
+        let has_reset = finding.remedies.iter().any(|one| one.kind == RemedyKind::ResetOffset);
         let is_prevented = steps.iter().any(|step| step.consumer.is_none() && options.has(step));
         if has_reset && !is_prevented {
-            let own = issue.symptoms.iter().filter(|one| one.kind == kind);
+            let own = finding.symptoms.iter().filter(|one| one.kind == kind);
             count += own.map(|one| i64::from(one.total)).sum::<i64>();
         }
     }
     count
 }
 
-/// Returns the place of a step among the remedies of all issues. One that no issue lists comes last.
-fn position_in_table(issues: &[Finding], step: &Remedy) -> usize {
+/// Returns the place of a step among the remedies of all findings. One that no finding lists comes last.
+fn position_in_table(findings: &[Finding], step: &Remedy) -> usize {
     let is_its_place = |remedy: &Remedy| {
         let is_its_shutdown = step.kind == RemedyKind::AwaitTermination
             && remedy.kind == RemedyKind::GracefulShutdown;
         remedy.kind == step.kind || is_its_shutdown
     };
-    issues.iter().flat_map(|issue| &issue.remedies).take_while(|one| !is_its_place(one)).count()
+    findings
+        .iter()
+        .flat_map(|finding| &finding.remedies)
+        .take_while(|one| !is_its_place(one))
+        .count()
 }
 
 /// Replaces the advice to keep a group's retry settings, if another remedy changes them.
-fn drop_contradictions(issues: &mut [Finding], steps: &[Remedy]) {
-    let all = issues.iter().flat_map(|issue| &issue.remedies).chain(steps);
+fn drop_contradictions(findings: &mut [Finding], steps: &[Remedy]) {
+    let all = findings.iter().flat_map(|finding| &finding.remedies).chain(steps);
     let changing =
         all.filter(|one| matches!(one.kind, RemedyKind::RetryLimit | RemedyKind::ShorterPause));
     let changed: Vec<_> = changing.flat_map(|one| one.groups.clone()).collect();
 
-    for remedy in issues.iter_mut().flat_map(|issue| &mut issue.remedies) {
+    for remedy in findings.iter_mut().flat_map(|finding| &mut finding.remedies) {
         let is_changed = remedy.groups.iter().any(|group| changed.contains(group));
         if remedy.kind == RemedyKind::KeepRetrying && is_changed {
             remedy.kind = RemedyKind::FixListener;
@@ -449,11 +456,11 @@ fn drop_contradictions(issues: &mut [Finding], steps: &[Remedy]) {
     }
 }
 
-/// Returns why no remedy of an issue is in the plan; `None` if it has no symptom to measure one by.
-fn why_unaddressed(issue: &Finding) -> Option<Unaddressed> {
-    let has = |is_it: fn(&Remedy) -> bool| issue.remedies.iter().any(is_it);
+/// Returns why no remedy of an finding is in the plan; `None` if it has no symptom to measure one by.
+fn why_unaddressed(finding: &Finding) -> Option<Unaddressed> {
+    let has = |is_it: fn(&Remedy) -> bool| finding.remedies.iter().any(is_it);
 
-    if issue.symptoms.is_empty() {
+    if finding.symptoms.is_empty() {
         None
     } else if has(|one| one.kind == RemedyKind::KeepRetrying) {
         Some(Unaddressed::Recovered)

@@ -12,7 +12,7 @@ use crate::status::calls::succeeds_at;
 use crate::status::{config_history, Reason, SkippedBy};
 
 impl Scope<'_> {
-    /// Whether an occurrence is a skipped message of the issue's topic and consumer groups.
+    /// Whether an occurrence is a skipped message of the finding's topic and consumer groups.
     fn is_skipped(&self, one: &Occurrence) -> bool {
         matches!(one.detail, Detail::Unprocessed(Reason::Passed { .. }))
             && Some(self.run.world.shared.message(one.msg).topic) == self.topic
@@ -68,7 +68,7 @@ impl Scope<'_> {
         broker.is_some_and(|broker| !broker.up)
     }
 
-    /// Returns the steps that recover the issue's skipped messages: whatever must be done first, and
+    /// Returns the steps that recover the finding's skipped messages: whatever must be done first, and
     /// the reset.
     pub(super) fn recovery_of_skipped(&self) -> Vec<Candidate> {
         let skipped = self.occurrences.iter().filter(|one| self.is_skipped(one));
@@ -101,7 +101,7 @@ impl Scope<'_> {
         steps
     }
 
-    /// Returns the reset that recovers the skipped messages of all issues.
+    /// Returns the reset that recovers the skipped messages of all findings.
     fn recovering_reset(&self) -> Option<Candidate> {
         let at_ms = self.reset_time_ms()?;
         let topic = self.topic_name()?;

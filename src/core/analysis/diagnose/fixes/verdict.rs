@@ -1,4 +1,4 @@
-//! Decides whether a replayed change helps with an issue.
+//! Decides whether a replayed change helps with an finding.
 
 use super::outcome::Outcome;
 use crate::diagnose::{Key, RemedyKind, SymptomKind};
@@ -16,7 +16,7 @@ pub(super) enum Rejection {
 }
 
 impl Outcome {
-    /// Returns the share of an issue that remains in `after`, in percent. `kind` is `None` for checks.
+    /// Returns the share of an finding that remains in `after`, in percent. `kind` is `None` for checks.
     pub(super) fn verdict(
         &self,
         key: Key,
@@ -50,7 +50,7 @@ impl Outcome {
 
     fn keeps_backlog(&self, key: Key, after: &Self) -> bool {
         let has =
-            |wanted| self.issue(key).unwrap_or_default().iter().any(|(kind, _)| *kind == wanted);
+            |wanted| self.finding(key).unwrap_or_default().iter().any(|(kind, _)| *kind == wanted);
         has(SymptomKind::GrowingLag)
             && !has(SymptomKind::Duplicated)
             && !after.is_improved(&self.effect(SymptomKind::GrowingLag, after))

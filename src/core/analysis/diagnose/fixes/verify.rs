@@ -1,6 +1,6 @@
 //! Replays the run with each candidate change, and keeps those that help.
 //!
-//! A change helps if it at least halves the issue or shortens its stalls by a quarter, and the
+//! A change helps if it at least halves the finding or shortens its stalls by a quarter, and the
 //! symptoms do not just get another cause. Order needs several settings at once, so a change that
 //! removes one cause of reordering helps even if another remains.
 
@@ -40,7 +40,7 @@ pub(in crate::diagnose) struct Verifier<'a> {
     now_ms: Ms,
     /// The run up to that time, unless it is the end.
     pub(super) present: Option<Session>,
-    /// The index of each issue's example among the occurrences.
+    /// The index of each finding's example among the occurrences.
     examples: Vec<(Key, usize)>,
     suspects: Vec<Suspect>,
     /// The consumer groups that have enough capacity, which no change may take from them.
@@ -192,7 +192,7 @@ impl<'a> Verifier<'a> {
         outcome
     }
 
-    /// Returns the first variant that removes an issue, or else the one that helps most. `kind` is
+    /// Returns the first variant that removes an finding, or else the one that helps most. `kind` is
     /// `None` for checks.
     fn best(
         &mut self,
@@ -218,10 +218,10 @@ impl<'a> Verifier<'a> {
         best.map(|(_, variant)| variant)
     }
 
-    /// Adds the remedies and checks of an issue, and returns its options for the plan.
+    /// Adds the remedies and checks of an finding, and returns its options for the plan.
     pub(in crate::diagnose) fn complete(
         &mut self,
-        issue: &mut Finding,
+        finding: &mut Finding,
         bucket: &Bucket<'_>,
     ) -> Options {
         let scope = Scope {
@@ -229,54 +229,54 @@ impl<'a> Verifier<'a> {
             run_occurrences: &self.measurement.occurrences,
             ..Scope::new(&self.measurement.observer, bucket)
         };
-        issue.bad_consumer = scope.crash_loop;
+        finding.bad_consumer = scope.crash_loop;
 
-        let parts = self.add_remedies(&scope, issue, bucket);
-        let is_prevented = issue.remedies.iter().any(prevents_issue);
-        drop_weaker_remedies(&scope, &mut issue.remedies);
+        let parts = self.add_remedies(&scope, finding, bucket);
+        let is_prevented = finding.remedies.iter().any(prevents_finding);
+        drop_weaker_remedies(&scope, &mut finding.remedies);
         // A mistake in the setup lasts until it is corrected.
         let is_corrected =
-            issue.remedies.iter().any(|one| one.is_complete && one.kind.corrects_setup());
+            finding.remedies.iter().any(|one| one.is_complete && one.kind.corrects_setup());
         let shares_group =
-            issue.remedies.first().is_some_and(|one| one.kind == RemedyKind::GroupPerListener);
+            finding.remedies.first().is_some_and(|one| one.kind == RemedyKind::GroupPerListener);
         if !is_corrected && !shares_group {
-            self.add_recoveries(&scope, &mut issue.remedies);
+            self.add_recoveries(&scope, &mut finding.remedies);
         }
-        put_in_order(&mut issue.remedies);
-        let mut proven = issue.remedies.clone();
-        proven.retain(|remedy| issue.unproven != Some(remedy.kind));
-        issue.fixes = proven.iter().filter_map(|remedy| remedy.change.clone()).collect();
+        put_in_order(&mut finding.remedies);
+        let mut proven = finding.remedies.clone();
+        proven.retain(|remedy| finding.unproven != Some(remedy.kind));
+        finding.fixes = proven.iter().filter_map(|remedy| remedy.change.clone()).collect();
 
         // More capacity does not say what overloaded the consumers.
-        let is_overload = matches!(issue.factor, Some(RootFactor::Limit(_)));
+        let is_overload = matches!(finding.factor, Some(RootFactor::Limit(_)));
         if self.limits.is_thorough && (!is_prevented || is_overload) {
-            self.add_check(&scope, issue, bucket);
+            self.add_check(&scope, finding, bucket);
         }
         if is_overload {
-            issue.stopped_consumer = scope.stopped_consumer(&issue.checks);
+            finding.stopped_consumer = scope.stopped_consumer(&finding.checks);
         }
-        if issue.cause == Cause::Unknown {
-            blame_checked_fault(&scope, bucket, issue);
+        if finding.cause == Cause::Unknown {
+            blame_checked_fault(&scope, bucket, finding);
         }
 
         proven.retain(|remedy| {
-            issue.still_out_of_order.is_none()
+            finding.still_out_of_order.is_none()
                 && remedy.change.is_some()
                 && remedy.resumes_at_ms.is_none()
         });
-        Options::new(issue, proven, parts)
+        Options::new(finding, proven, parts)
     }
 
     /// Adds the candidates that help, and returns the changes that a plan may combine.
     fn add_remedies(
         &mut self,
         scope: &Scope<'_>,
-        issue: &mut Finding,
+        finding: &mut Finding,
         bucket: &Bucket<'_>,
     ) -> Vec<Remedy> {
         let mut verified = Vec::new();
         let mut candidates = scope.open_candidates(&bucket.examples);
-        if let Some(repair) = self.repair_of_consumer(scope, issue) {
+        if let Some(repair) = self.repair_of_consumer(scope, finding) {
             // Settings that make up for a bad consumer only hide it.
             candidates.retain(|one| {
                 !repair.is_complete
@@ -302,8 +302,8 @@ impl<'a> Verifier<'a> {
             .find(|one| one.kind.removes_cause() && (one.has_change() || one.is_advisable))
             .map(|one| one.kind);
         for candidate in candidates {
-            // A large run gets no alternatives to a remedy that prevents the issue.
-            let is_prevented = verified.iter().any(|(remedy, _)| prevents_issue(remedy));
+            // A large run gets no alternatives to a remedy that prevents the finding.
+            let is_prevented = verified.iter().any(|(remedy, _)| prevents_finding(remedy));
             if is_prevented && !self.limits.is_thorough && !candidate.is_advisable {
                 continue;
             }
@@ -324,25 +324,25 @@ impl<'a> Verifier<'a> {
                 ineffective.push(kind);
             }
             if remedy.is_none() && first == Some(kind) {
-                unproven = mildest.and_then(|variant| self.unproven(scope, issue, kind, variant));
+                unproven = mildest.and_then(|variant| self.unproven(scope, finding, kind, variant));
                 place = verified.len();
             }
             let own = remedy.as_ref().map(|(remedy, _)| remedy.clone());
             parts.extend(own.filter(|remedy| remedy.change.is_some()).or(part));
             verified.extend(remedy);
         }
-        issue.ineffective = (self.omitted == omitted).then_some(ineffective);
+        finding.ineffective = (self.omitted == omitted).then_some(ineffective);
 
         // A change that restores the order outranks all that only improve it.
         if verified.iter().any(|(remedy, pair)| remedy.change.is_some() && pair.is_none()) {
             verified.retain(|(_, pair)| pair.is_none());
         }
-        issue.still_out_of_order =
+        finding.still_out_of_order =
             verified.iter().find_map(|(_, pair)| self.find_pair(pair.as_ref()?));
-        issue.remedies = verified.into_iter().map(|(remedy, _)| remedy).collect();
+        finding.remedies = verified.into_iter().map(|(remedy, _)| remedy).collect();
         if let Some(remedy) = unproven {
-            issue.unproven = Some(remedy.kind);
-            issue.remedies.insert(place.min(issue.remedies.len()), remedy);
+            finding.unproven = Some(remedy.kind);
+            finding.remedies.insert(place.min(finding.remedies.len()), remedy);
         }
 
         parts.extend(scope.order_settings().iter().filter_map(|one| scope.strongest(one)));
@@ -354,37 +354,37 @@ impl<'a> Verifier<'a> {
 
     /// Adds a change that confirms the cause: a setting that the run has made since, or the removal
     /// of the incident.
-    fn add_check(&mut self, scope: &Scope<'_>, issue: &mut Finding, bucket: &Bucket<'_>) {
+    fn add_check(&mut self, scope: &Scope<'_>, finding: &mut Finding, bucket: &Bucket<'_>) {
         let mut superseded = scope.superseded_candidates(&bucket.examples).into_iter();
         let made = superseded.find_map(|one| {
             let best = self.best(bucket.key, one.variants?, Some(one.kind));
-            best.filter(|(.., after)| after.issue(bucket.key).is_none())
+            best.filter(|(.., after)| after.finding(bucket.key).is_none())
         });
 
-        let checks = scope.checks(issue.cause).into_iter().map(|change| (0, change)).collect();
+        let checks = scope.checks(finding.cause).into_iter().map(|change| (0, change)).collect();
         let check = made.or_else(|| self.best(bucket.key, checks, None)).filter(|(.., after)| {
-            issue.still_out_of_order.is_some() || after.left_pair(scope).is_none()
+            finding.still_out_of_order.is_some() || after.left_pair(scope).is_none()
         });
-        issue.checks.extend(check.map(|(_, change, _)| change));
+        finding.checks.extend(check.map(|(_, change, _)| change));
     }
 
-    /// Names the bad consumer behind an issue, if its repair helps, and returns that repair.
-    fn repair_of_consumer(&mut self, scope: &Scope<'_>, issue: &mut Finding) -> Option<Remedy> {
+    /// Names the bad consumer behind an finding, if its repair helps, and returns that repair.
+    fn repair_of_consumer(&mut self, scope: &Scope<'_>, finding: &mut Finding) -> Option<Remedy> {
         // A faster consumer escapes a power failure only by chance.
-        if issue.advice == Some(Missing::SyncFlush) {
+        if finding.advice == Some(Missing::SyncFlush) {
             return None;
         }
 
         for Suspect { group, consumer, repair } in self.suspects.clone() {
             let check = scope.groups.contains(&group).then(|| vec![(0, repair.clone())]);
-            let check = check.and_then(|variants| self.best(issue.key, variants, None));
+            let check = check.and_then(|variants| self.best(finding.key, variants, None));
 
             // A backlog that merely counts as a stall in the replay is not the consumer's.
-            let is_backlog = issue.symptoms.iter().all(|one| one.kind == SymptomKind::GrowingLag);
-            let are_stalls = issue.symptoms.iter().all(|one| one.kind == SymptomKind::Stalled);
+            let is_backlog = finding.symptoms.iter().all(|one| one.kind == SymptomKind::GrowingLag);
+            let are_stalls = finding.symptoms.iter().all(|one| one.kind == SymptomKind::Stalled);
             let is_cause = check.is_some_and(|(.., after)| {
                 let peaks = self.before.effect(SymptomKind::GrowingLag, &after).peak_lags;
-                let remaining = self.before.remaining(issue.key, &after, false);
+                let remaining = self.before.remaining(finding.key, &after, false);
                 if are_stalls {
                     remaining.is_some_and(|percent| percent <= MAX_REMAINING_STALLS)
                 } else {
@@ -393,8 +393,8 @@ impl<'a> Verifier<'a> {
             });
             if is_cause {
                 let (remedy, _) =
-                    self.verify(scope, issue.key, RemedyKind::RepairConsumer.by([Some(repair)]))?;
-                issue.bad_consumer = Some(consumer);
+                    self.verify(scope, finding.key, RemedyKind::RepairConsumer.by([Some(repair)]))?;
+                finding.bad_consumer = Some(consumer);
                 return Some(Remedy { consumer: Some(consumer.client()), ..remedy });
             }
         }
@@ -422,20 +422,20 @@ impl<'a> Verifier<'a> {
     fn unproven(
         &mut self,
         scope: &Scope<'_>,
-        issue: &Finding,
+        finding: &Finding,
         kind: RemedyKind,
         (value, change): (i64, Change),
     ) -> Option<Remedy> {
         let after = self.replay(std::slice::from_ref(&change))?;
         if matches!(
-            self.before.verdict(issue.key, &after, Some(kind)),
+            self.before.verdict(finding.key, &after, Some(kind)),
             Err(Rejection::OnlyPostpones)
         ) {
             return None;
         }
 
         let (remedy, _) =
-            self.measured(scope, issue.key, scope.variant(kind, value, change), &after)?;
+            self.measured(scope, finding.key, scope.variant(kind, value, change), &after)?;
 
         let needs_proof =
             kind.is_trade_off() || kind.adds_capacity() || remedy.is_temporary_limit();
@@ -454,7 +454,7 @@ impl<'a> Verifier<'a> {
         let is_now = remedy.change.as_ref().is_some_and(Change::is_now);
 
         let effect = |kind: &SymptomKind| self.before.effect(*kind, after);
-        let own = self.before.issue(key)?;
+        let own = self.before.finding(key)?;
         let effects = own
             .iter()
             .map(|(kind, _)| kind)
@@ -462,7 +462,7 @@ impl<'a> Verifier<'a> {
         let effects = effects.map(effect).filter(|effect| effect.after < effect.before).collect();
         let side_effects = self.before.side_effects(after, is_now);
         let pair = after.left_pair(scope);
-        let is_complete = after.issue(key).is_none() && pair.is_none();
+        let is_complete = after.finding(key).is_none() && pair.is_none();
         // A skipped message that arrives late is better than one that never does, unless it blocks its queue.
         let recovers = kind == RemedyKind::ResetOffset && after.delivers_more_than(&self.before);
         let is_harmful = if recovers {
@@ -496,8 +496,8 @@ impl<'a> Verifier<'a> {
     }
 }
 
-/// Whether a remedy removes its issue from the run at no cost, rather than make up for it.
-fn prevents_issue(remedy: &Remedy) -> bool {
+/// Whether a remedy removes its finding from the run at no cost, rather than make up for it.
+fn prevents_finding(remedy: &Remedy) -> bool {
     let makes_up = matches!(
         remedy.kind,
         RemedyKind::Idempotence | RemedyKind::DrainBeforeResize | RemedyKind::ResetOffset
@@ -505,7 +505,7 @@ fn prevents_issue(remedy: &Remedy) -> bool {
     remedy.is_complete && remedy.side_effects.is_empty() && !makes_up && !remedy.kind.is_trade_off()
 }
 
-/// Removes the remedies that another one of their issue makes pointless.
+/// Removes the remedies that another one of their finding makes pointless.
 fn drop_weaker_remedies(scope: &Scope<'_>, remedies: &mut Vec<Remedy>) {
     // Some more capacity is no answer beside enough of it.
     if scope.has_symptom(SymptomKind::GrowingLag) && remedies.iter().any(|one| one.is_complete) {
@@ -574,21 +574,21 @@ impl Scope<'_> {
     }
 }
 
-/// Names the fault that an issue's check removes, unless the issue began well before it.
-fn blame_checked_fault(scope: &Scope<'_>, bucket: &Bucket<'_>, issue: &mut Finding) {
-    let [Change::Without(commands)] = &issue.checks[..] else { return };
+/// Names the fault that an finding's check removes, unless the finding began well before it.
+fn blame_checked_fault(scope: &Scope<'_>, bucket: &Bucket<'_>, finding: &mut Finding) {
+    let [Change::Without(commands)] = &finding.checks[..] else { return };
     let starts = commands.iter().map(|index| scope.run.journal[*index as usize].0);
 
     let lasting = bucket.occurrences.iter().filter(|one| one.duration_ms().is_some());
     let begins_ms = lasting.map(|one| one.from_ms).min();
     if starts.min().zip(begins_ms).is_some_and(|(at_ms, own_ms)| at_ms - own_ms >= LATE_CAUSE_MS) {
-        issue.checks.clear();
+        finding.checks.clear();
         return;
     }
 
     let first = commands.first();
     let fact = first.and_then(|index| scope.run.fact_index.command(*index, scope.run.facts.len()));
-    issue.cause = Cause::InjectedFault;
-    issue.evidence.extend(fact);
-    issue.evidence.order();
+    finding.cause = Cause::InjectedFault;
+    finding.evidence.extend(fact);
+    finding.evidence.order();
 }

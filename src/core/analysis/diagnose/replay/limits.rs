@@ -9,7 +9,7 @@ const LARGE_RUN: usize = 200_000;
 pub(in crate::diagnose) struct Limits {
     /// The replays that test blamed faults, and those that test blamed settings.
     pub causes: usize,
-    /// The replays of the remedies of all issues.
+    /// The replays of the remedies of all findings.
     pub remedies: usize,
     /// The further replays for the plan.
     pub plan: usize,

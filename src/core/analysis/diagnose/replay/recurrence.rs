@@ -42,9 +42,9 @@ impl Harm {
         self.is_like(symptom.kind, symptom.group) && symptom.messages.contains(&self.msg)
     }
 
-    /// Describes an issue by an example of this kind of harm.
-    pub fn as_example_of(&self, issue: Finding) -> Finding {
-        self.kinds.iter().fold(issue, |issue, kind| issue.showing(*kind))
+    /// Describes an finding by an example of this kind of harm.
+    pub fn as_example_of(&self, finding: Finding) -> Finding {
+        self.kinds.iter().fold(finding, |finding, kind| finding.showing(*kind))
     }
 
     fn is_like(&self, kind: SymptomKind, group: Option<GroupId>) -> bool {

@@ -43,7 +43,7 @@ pub(super) struct Attribution {
     pub evidence: Vec<u32>,
     pub advice: Option<Missing>,
     pub factor: Option<RootFactor>,
-    /// The attribution with the highest rank is the example of its issue. For a stall, it is the
+    /// The attribution with the highest rank is the example of its finding. For a stall, it is the
     /// wait in ms.
     pub rank: Ms,
 }
@@ -68,7 +68,7 @@ impl Attribution {
         Self { category: Some(category), ..Self::of(cause, evidence) }
     }
 
-    /// Returns the key of the issue that has this cause.
+    /// Returns the key of the finding that has this cause.
     pub(super) fn key(&self, world: &World) -> Key {
         Key::of(&self.cause, self.factor.as_ref(), world)
     }

@@ -124,7 +124,7 @@ impl Scope<'_> {
         later.any(|(_, other)| commands.iter().any(|own| is_same_setting(own, other)))
     }
 
-    /// Returns the candidates for the examples of an issue, one of each kind.
+    /// Returns the candidates for the examples of an finding, one of each kind.
     pub(super) fn candidates(&self, examples: &[Attribution]) -> Vec<Candidate> {
         let mut all = Vec::from_iter(self.crash_loop.map(|_| Kind::InvestigateCrashes.as_advice()));
         if !self.subscriptions_differ() {
@@ -165,7 +165,7 @@ impl Scope<'_> {
         vec![self.idempotence(), then]
     }
 
-    /// Returns the settings that order needs, if the issue is about order. One mistake can hide
+    /// Returns the settings that order needs, if the finding is about order. One mistake can hide
     /// another, so a combination tries them all.
     pub(super) fn order_settings(&self) -> Vec<Candidate> {
         if self.example.is_none_or(|one| one.kind != SymptomKind::Reordered) {

@@ -1,8 +1,8 @@
-//! The labels and fixed sentences of an issue.
+//! The labels and fixed sentences of an finding.
 
 crate::catalogue! {
-    /// The parts of an issue.
-    IssueText;
+    /// The parts of an finding.
+    FindingText;
     plain {
         why = "Why", "原因";
         what_to_do = "What to do", "处理方法";

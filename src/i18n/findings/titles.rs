@@ -4,7 +4,7 @@ use lockstep_analysis::diagnose::{BadConsumer, Cause, Finding, Held};
 use lockstep_analysis::explain::{FailoverObstacle, Reason};
 use lockstep_analysis::violation::RootCause;
 
-use super::IssueText;
+use super::FindingText;
 use crate::Locale;
 
 /// Each code of a cause with its title in English and in Chinese.
@@ -126,27 +126,27 @@ pub fn cause_titles(locale: Locale) -> impl Iterator<Item = (&'static str, &'sta
     TITLES.iter().map(move |(code, en, zh)| (*code, locale.pick(*en, *zh)))
 }
 
-pub(super) fn title(issue: &Finding, locale: Locale) -> &'static str {
+pub(super) fn title(finding: &Finding, locale: Locale) -> &'static str {
     // These titles would blame a message or the capacity of the whole group.
-    match (issue.bad_consumer, issue.code()) {
+    match (finding.bad_consumer, finding.code()) {
         (
             Some(BadConsumer::Failing { .. }),
             "poison-message" | "keeps-failing" | "dead-lettered",
-        ) => return IssueText(locale).failing_consumer(),
+        ) => return FindingText(locale).failing_consumer(),
         (Some(BadConsumer::Slow { .. }), "growing-lag") => {
-            return IssueText(locale).slow_consumer()
+            return FindingText(locale).slow_consumer()
         }
         _ => {}
     }
 
-    if issue.has_recovered() {
-        return IssueText(locale).temporary_failures();
+    if finding.has_recovered() {
+        return FindingText(locale).temporary_failures();
     }
 
     let of_code = |code: &str| {
         cause_titles(locale).find(|(of, _)| *of == code).map_or("", |(_, title)| title)
     };
-    let specific = match issue.cause {
+    let specific = match finding.cause {
         Cause::Broken { root_cause, .. } => Some(of_root_cause(root_cause)),
         Cause::DeadOwner { member: true, .. } => return of_code("member-not-removed"),
         Cause::Held { by, .. } => Some(of_stall(by)),
@@ -171,8 +171,8 @@ pub(super) fn title(issue: &Finding, locale: Locale) -> &'static str {
         )),
         _ => None,
     };
-    let specific = issue.factor.as_ref().and_then(super::factor::title).or(specific);
-    specific.map_or_else(|| of_code(issue.code()), |(en, zh)| locale.pick(en, zh))
+    let specific = finding.factor.as_ref().and_then(super::factor::title).or(specific);
+    specific.map_or_else(|| of_code(finding.code()), |(en, zh)| locale.pick(en, zh))
 }
 
 type Title = (&'static str, &'static str);

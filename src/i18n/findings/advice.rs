@@ -5,7 +5,7 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Version;
 
 use super::remedy_table::{SLAVE_LACKS_OFFSETS, SLAVE_LOSES_TOPICS};
-use super::IssueText;
+use super::FindingText;
 use crate::code::remedy as remedy_code;
 use crate::sentence::Speaker;
 
@@ -23,10 +23,10 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    /// Says what the application must do about an issue, as far as no setting prevents it.
-    pub fn general_advice(&self, issue: &Finding) -> Option<&'static str> {
+    /// Says what the application must do about an finding, as far as no setting prevents it.
+    pub fn general_advice(&self, finding: &Finding) -> Option<&'static str> {
         let text = AdviceText(self.locale);
-        match issue.symptoms.first()?.kind {
+        match finding.symptoms.first()?.kind {
             SymptomKind::Reordered => Some(text.disorder()),
             SymptomKind::Lost | SymptomKind::NeverDelivered | SymptomKind::Refused => {
                 Some(text.loss())
@@ -42,7 +42,7 @@ impl Speaker<'_> {
 
     /// Returns the part of a trade-off that depends on the run, or on the other steps of a plan.
     pub(super) fn caveat(&self, remedy: &Remedy, steps: &[Remedy]) -> Option<&'static str> {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let is_classic = self
             .world
             .clients
@@ -80,7 +80,7 @@ impl Speaker<'_> {
 
     /// Returns the part of a trade-off that only a full report has, such as an assumption of the replay.
     pub(super) fn remark(&self, remedy: &Remedy) -> Option<&'static str> {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         Some(match remedy.kind {
             Kind::MoreQueues | Kind::MoreConsumers if remedy_code::resizes(remedy) => {
                 text.initial_queues()

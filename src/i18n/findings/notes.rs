@@ -1,4 +1,4 @@
-//! The notes of a diagnosis: waits and risks that no issue describes.
+//! The notes of a diagnosis: waits and risks that no finding describes.
 
 use lockstep_analysis::diagnose::{
     waits_for, Backlog, Diagnosis, RemedyKind, RootFactor, SymptomKind, WaitKind, Waits,
@@ -9,7 +9,7 @@ use lockstep_sim::monitor::tracker::Breach;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
-use super::{IssueText, Length};
+use super::{FindingText, Length};
 use crate::number;
 use crate::sentence::Speaker;
 use crate::sweep::rate;
@@ -24,12 +24,12 @@ pub(super) struct MovedKeys {
 }
 
 impl Speaker<'_> {
-    /// Describes what the figures or the guarantees show although no issue has it.
+    /// Describes what the figures or the guarantees show although no finding has it.
     pub fn reservations(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
         self.notes_of_run(session, diagnosis, Length::Full)
     }
 
-    /// The short form of a diagnosis with issues has a verdict and a list of advice, so its notes leave
+    /// The short form of a diagnosis with findings has a verdict and a list of advice, so its notes leave
     /// out what belongs there, and the backlog that follows from a stall.
     pub(super) fn notes_of_run(
         &self,
@@ -37,7 +37,7 @@ impl Speaker<'_> {
         diagnosis: &Diagnosis,
         length: Length,
     ) -> Vec<String> {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let is_short = length == Length::Short && !diagnosis.findings.is_empty();
         let figures = diagnosis.summary.total();
         let has = |kind| diagnosis.symptoms().any(|one| one.kind == kind);
@@ -90,7 +90,7 @@ impl Speaker<'_> {
             return None;
         }
 
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         session.watch().breaches(Guarantee::OrderStored, None).find_map(|breach| {
             // A resend follows later messages, or has the label of the other one.
             let earlier = self.msg(breach.earlier.filter(|earlier| *earlier < breach.msg)?);
@@ -105,7 +105,7 @@ impl Speaker<'_> {
     /// Describes where the wait of the message behind an explanation has gone.
     pub(crate) fn wait_note(&self, run: &Run<'_>, explanation: &Explanation) -> Option<String> {
         let (msg, waits) = waits_for(run, explanation)?;
-        Some(IssueText(self.locale).has_waited(
+        Some(FindingText(self.locale).has_waited(
             &self.msg(msg),
             &self.locale.left(waits.total_ms()),
             &self.parts(waits),
@@ -113,7 +113,7 @@ impl Speaker<'_> {
     }
 
     fn parts(&self, waits: Waits) -> String {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let mut parts = Vec::new();
         for kind in waits.largest_first() {
             let percent = (100.0 * waits.share(kind)).round() as u32;
@@ -130,7 +130,7 @@ impl Speaker<'_> {
     }
 
     fn backlog(&self, backlog: &Backlog, has_held_sends: bool) -> String {
-        let note = IssueText(self.locale).backlog(
+        let note = FindingText(self.locale).backlog(
             &number(backlog.peak_lag.into()),
             self.group(backlog.group),
             &self.locale.left(backlog.longest_wait_ms),
@@ -144,7 +144,7 @@ impl Speaker<'_> {
         if is_slowdown {
             return note;
         }
-        self.two(note, IssueText(self.locale).try_sizing().to_owned())
+        self.two(note, FindingText(self.locale).try_sizing().to_owned())
     }
 }
 
@@ -153,7 +153,7 @@ fn against_moved_keys(
     session: &Session,
     diagnosis: &Diagnosis,
     breach: &Breach,
-    text: IssueText,
+    text: FindingText,
 ) -> Vec<&'static str> {
     // No selector routes a transaction. The order verdict has its remedy.
     let mut pair = breach.earlier.into_iter().chain([breach.msg]);
@@ -162,7 +162,7 @@ fn against_moved_keys(
     }
 
     let has_masters = session.world().masters().count() > 1;
-    let mut remedies = diagnosis.findings.iter().flat_map(|issue| &issue.remedies);
+    let mut remedies = diagnosis.findings.iter().flat_map(|finding| &finding.remedies);
     let has_drain = remedies.any(|one| one.kind == RemedyKind::DrainBeforeMaintenance);
     let past = session.journal().iter().filter(|(at_ms, _)| (1..=breach.at_ms).contains(at_ms));
 

@@ -13,7 +13,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
 use super::remedy::{is_temporary, needs_drain};
-use super::{IssueText, Length, RemedyText};
+use super::{FindingText, Length, RemedyText};
 use crate::explain::PageText;
 use crate::order::{self, OrderWords};
 use crate::sentence::Speaker;
@@ -43,7 +43,7 @@ impl Speaker<'_> {
         diagnosis: &Diagnosis,
         order: &RunOrder,
     ) -> Vec<String> {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let page = PageText(self.locale);
         let notes = self.notes_of_run(session, diagnosis, Length::Short);
         if diagnosis.findings.is_empty() {
@@ -53,12 +53,12 @@ impl Speaker<'_> {
 
         let mut lines =
             vec![verdict(&diagnosis.summary, self.locale), String::new(), page.colon(text.why())];
-        for (index, issue) in diagnosis.findings.iter().enumerate() {
+        for (index, finding) in diagnosis.findings.iter().enumerate() {
             let detail = match &diagnosis.findings[..index] {
-                [] => Some(self.cause_text(issue, Length::Short)),
-                earlier => self.subject_of(issue, earlier),
+                [] => Some(self.cause_text(finding, Length::Short)),
+                earlier => self.subject_of(finding, earlier),
             };
-            lines.push(format!("  {}", self.issue_heading(session, diagnosis, issue)));
+            lines.push(format!("  {}", self.finding_heading(session, diagnosis, finding)));
             lines.extend(detail.map(|detail| format!("    {detail}")));
         }
         lines.extend(notes.iter().map(|note| format!("  {note}")));
@@ -73,9 +73,9 @@ impl Speaker<'_> {
         lines
     }
 
-    /// Returns the sentence for a diagnosis without issues, which promises no more than the verdicts.
+    /// Returns the sentence for a diagnosis without findings, which promises no more than the verdicts.
     pub(crate) fn all_clear(&self, summary: &Summary, order: &RunOrder) -> String {
-        let sentence = self.without_issues(summary);
+        let sentence = self.without_findings(summary);
         let is_all_clear = sentence == PageText(self.locale).healthy();
         match OrderWords(self.locale).no_all_clear(&order.groups) {
             Some(doubt) if is_all_clear => doubt.to_owned(),
@@ -119,7 +119,7 @@ impl Speaker<'_> {
         lines
     }
 
-    /// Returns another way to remove the worst issue, if that of the plan may be out of reach: it
+    /// Returns another way to remove the worst finding, if that of the plan may be out of reach: it
     /// needs a pause in sending, or faster code.
     fn alternative(&self, diagnosis: &Diagnosis) -> Option<RemedyText> {
         let worst = diagnosis.findings.first()?;
@@ -143,13 +143,13 @@ impl Speaker<'_> {
 
         let text = self.remedy_text(worst, other, Length::Short);
         let setting =
-            PageText(self.locale).labelled(IssueText(self.locale).alternative(), &text.setting);
+            PageText(self.locale).labelled(FindingText(self.locale).alternative(), &text.setting);
         Some(RemedyText { setting, measured: None, ..text })
     }
 
     /// Returns the worst cause, and the advice that the plan lacks, for the head of a report.
     pub(crate) fn answer_sentences(&self, diagnosis: &Diagnosis) -> Vec<String> {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let page = PageText(self.locale);
 
         let why = diagnosis
@@ -169,43 +169,48 @@ impl Speaker<'_> {
         why.into_iter().chain(advice).collect()
     }
 
-    /// Says what a plan costs that only sets the worst issue's failing message aside.
+    /// Says what a plan costs that only sets the worst finding's failing message aside.
     pub(crate) fn cost_of_setting_aside(&self, diagnosis: &Diagnosis) -> Option<String> {
         let worst = diagnosis.findings.first()?;
         let limit = worst.remedies.iter().find(|one| one.is_recommended && is_temporary(one));
         let failing = limit.and(worst.example.as_ref())?.example;
-        Some(IssueText(self.locale).set_aside(&self.msg(failing)))
+        Some(FindingText(self.locale).set_aside(&self.msg(failing)))
     }
 
-    /// Says which consumer, message group or status the title of a lesser issue means.
-    fn subject_of(&self, issue: &Finding, earlier: &[Finding]) -> Option<String> {
-        if let Some(consumer) = issue.bad_consumer {
+    /// Says which consumer, message group or status the title of a lesser finding means.
+    fn subject_of(&self, finding: &Finding, earlier: &[Finding]) -> Option<String> {
+        if let Some(consumer) = finding.bad_consumer {
             let is_named = earlier.iter().any(|one| one.bad_consumer == Some(consumer));
             return (!is_named).then(|| self.bad_consumer(consumer));
         }
 
-        match (&issue.factor, issue.cause) {
+        match (&finding.factor, finding.cause) {
             (Some(RootFactor::Limit(limit)), _) => {
                 matches!(limit.bottleneck, Bottleneck::MessageGroup(_))
                     .then(|| self.bottleneck(limit))
             }
-            (_, Cause::Status { .. }) => Some(self.first_cause(issue)),
+            (_, Cause::Status { .. }) => Some(self.first_cause(finding)),
             _ => None,
         }
     }
 
-    /// Returns the title of an issue with its total, its consumer groups and the outage behind it, as far
+    /// Returns the title of an finding with its total, its consumer groups and the outage behind it, as far
     /// as the verdict and the title leave them open.
-    fn issue_heading(&self, session: &Session, diagnosis: &Diagnosis, issue: &Finding) -> String {
+    fn finding_heading(
+        &self,
+        session: &Session,
+        diagnosis: &Diagnosis,
+        finding: &Finding,
+    ) -> String {
         let page = PageText(self.locale);
-        let title = self.issue_title(issue);
-        let Some(mut total) = self.issue_total(issue) else { return title.to_owned() };
+        let title = self.finding_title(finding);
+        let Some(mut total) = self.finding_total(finding) else { return title.to_owned() };
 
-        let groups: BTreeSet<_> = issue.symptoms.iter().filter_map(|one| one.group).collect();
+        let groups: BTreeSet<_> = finding.symptoms.iter().filter_map(|one| one.group).collect();
         let needs_groups = !groups.is_empty() && diagnosis.summary.groups.len() > 1;
-        let outage = triggering_outage(session, issue);
+        let outage = triggering_outage(session, finding);
         let is_in_verdict = diagnosis.findings.len() == 1
-            && issue.symptoms.first().is_some_and(|one| is_in_verdict(one.kind));
+            && finding.symptoms.first().is_some_and(|one| is_in_verdict(one.kind));
         if is_in_verdict && !needs_groups && outage.is_none() {
             return title.to_owned();
         }
@@ -214,12 +219,13 @@ impl Speaker<'_> {
             total = page.labelled(&self.group_list(&Vec::from_iter(groups)), &total);
         }
         if let Some(broker) = outage {
-            total = IssueText(self.locale).after_outage(&total, self.party(Party::Broker(broker)));
+            total =
+                FindingText(self.locale).after_outage(&total, self.party(Party::Broker(broker)));
         }
         page.sourced(title, &total)
     }
 
-    /// Returns the advice for the worst issue's symptom, if no remedy answers it.
+    /// Returns the advice for the worst finding's symptom, if no remedy answers it.
     fn opening_advice(&self, diagnosis: &Diagnosis, unplanned: &Unplanned) -> Option<String> {
         if !unplanned.first.is_empty() || !unplanned.risky.is_empty() {
             return None;
@@ -238,16 +244,16 @@ impl Speaker<'_> {
         let mut unplanned = Unplanned::default();
         let mut stated = BTreeSet::new();
 
-        for (index, issue) in diagnosis.findings.iter().enumerate() {
+        for (index, finding) in diagnosis.findings.iter().enumerate() {
             let [before, after] = if index == 0 {
-                around_plan(issue, plan)
+                around_plan(finding, plan)
             } else {
-                [Vec::new(), of_lesser(issue, plan)]
+                [Vec::new(), of_lesser(finding, plan)]
             };
 
             let leading = before.len();
             for (position, remedy) in before.into_iter().chain(after).enumerate() {
-                let text = self.remedy_text(issue, remedy, Length::Short);
+                let text = self.remedy_text(finding, remedy, Length::Short);
                 if !stated.insert(text.setting.clone()) {
                     continue;
                 }
@@ -267,7 +273,7 @@ impl Speaker<'_> {
     /// Formats a change with its effect and its trade-off. The code comes last, so that nobody pastes it
     /// before reading those.
     pub(super) fn advice_lines(&self, remedy: RemedyText) -> Vec<String> {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let page = PageText(self.locale);
 
         let mut lines = vec![remedy.setting];
@@ -293,12 +299,12 @@ fn is_in_verdict(kind: SymptomKind) -> bool {
     !matches!(kind, SymptomKind::TwoOwners | SymptomKind::Redelivered | SymptomKind::Failing)
 }
 
-/// Returns the broker whose outage is all that the check of an issue removes, unless the issue is named
+/// Returns the broker whose outage is all that the check of an finding removes, unless the finding is named
 /// after that outage.
-fn triggering_outage(session: &Session, issue: &Finding) -> Option<BrokerId> {
-    let [Change::Without(removed)] = &issue.checks[..] else { return None };
-    let is_named = matches!(issue.factor, Some(RootFactor::SendPath { .. }))
-        || matches!(issue.cause, Cause::BrokerCrashed { .. });
+fn triggering_outage(session: &Session, finding: &Finding) -> Option<BrokerId> {
+    let [Change::Without(removed)] = &finding.checks[..] else { return None };
+    let is_named = matches!(finding.factor, Some(RootFactor::SendPath { .. }))
+        || matches!(finding.cause, Cause::BrokerCrashed { .. });
     if is_named {
         return None;
     }
@@ -315,14 +321,14 @@ fn triggering_outage(session: &Session, issue: &Finding) -> Option<BrokerId> {
     }
 }
 
-/// Returns the remedies of the worst issue to state before the plan, and those to state after it: its
+/// Returns the remedies of the worst finding to state before the plan, and those to state after it: its
 /// first, its advice, one recovery, a low retry limit, and the one against a cause that the plan leaves.
-fn around_plan<'a>(issue: &'a Finding, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
-    let remedies = &issue.remedies;
+fn around_plan<'a>(finding: &'a Finding, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
+    let remedies = &finding.remedies;
     let step = remedies.iter().position(|one| one.is_recommended);
     let recovery = remedies.iter().position(|one| is_recovery(one) && !is_temporary(one));
 
-    // Once a lasting step removes the issue, what follows it is only an alternative.
+    // Once a lasting step removes the finding, what follows it is only an alternative.
     let is_solved = step.map(|step| &remedies[step]).is_some_and(|step| {
         step.is_complete && step.kind != RemedyKind::Idempotence && !is_temporary(step)
     });
@@ -330,7 +336,7 @@ fn around_plan<'a>(issue: &'a Finding, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
     let mut before = Vec::new();
     let mut after = Vec::new();
     for (position, remedy) in remedies.iter().enumerate() {
-        let is_open = issue.open_remedy() == Some(remedy);
+        let is_open = finding.open_remedy() == Some(remedy);
         let is_chosen = position == 0
             || is_open
             || remedy.change.is_none()
@@ -351,20 +357,22 @@ fn around_plan<'a>(issue: &'a Finding, plan: &Plan) -> [Vec<&'a Remedy>; 2] {
     [before, after]
 }
 
-/// Returns a lesser issue's first advice and first recovery, as far as the plan leaves a need, and the
+/// Returns a lesser finding's first advice and first recovery, as far as the plan leaves a need, and the
 /// remedy against a cause that the plan leaves.
-fn of_lesser<'a>(issue: &'a Finding, plan: &Plan) -> Vec<&'a Remedy> {
-    let is_reduced =
-        issue.symptoms.iter().any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
-    let has_step = issue.remedies.iter().any(|one| one.is_recommended);
+fn of_lesser<'a>(finding: &'a Finding, plan: &Plan) -> Vec<&'a Remedy> {
+    let is_reduced = finding
+        .symptoms
+        .iter()
+        .any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
+    let has_step = finding.remedies.iter().any(|one| one.is_recommended);
 
-    let first = issue.remedies.first().filter(|one| {
+    let first = finding.remedies.first().filter(|one| {
         (has_step || !is_reduced)
             && (one.change.is_none() || one.kind == RemedyKind::Idempotence && !has_step)
     });
     let recovers = |one: &&Remedy| is_recovery(one) || one.kind == RemedyKind::ResetOffset;
-    let recovery = issue.remedies.iter().filter(|one| !is_temporary(one)).find(recovers);
-    first.into_iter().chain(recovery).chain(issue.open_remedy()).collect()
+    let recovery = finding.remedies.iter().filter(|one| !is_temporary(one)).find(recovers);
+    first.into_iter().chain(recovery).chain(finding.open_remedy()).collect()
 }
 
 fn is_recovery(remedy: &Remedy) -> bool {

@@ -6,7 +6,7 @@ use lockstep_analysis::diagnose::{Finding, Plan, Remedy, RemedyKind, SymptomKind
 use lockstep_sim::base::ids::MsgId;
 
 use super::remedy_table::{self, Wording};
-use super::IssueText;
+use super::FindingText;
 use crate::code::remedy as remedy_code;
 use crate::explain::PageText;
 use crate::sentence::Speaker;
@@ -45,7 +45,7 @@ pub(super) enum Length {
 struct Context<'a> {
     /// The steps of its plan.
     steps: &'a [Remedy],
-    /// The remedies of its issue.
+    /// The remedies of its finding.
     remedies: &'a [Remedy],
     /// A pair that it leaves out of order.
     out_of_order: Option<[MsgId; 2]>,
@@ -74,9 +74,9 @@ pub(super) fn is_temporary(remedy: &Remedy) -> bool {
 }
 
 impl Speaker<'_> {
-    /// Describes a remedy of an issue.
-    pub fn remedy(&self, issue: &Finding, remedy: &Remedy) -> RemedyText {
-        self.remedy_text(issue, remedy, Length::Full)
+    /// Describes a remedy of an finding.
+    pub fn remedy(&self, finding: &Finding, remedy: &Remedy) -> RemedyText {
+        self.remedy_text(finding, remedy, Length::Full)
     }
 
     /// Describes a step of a plan. Its effect is that of the whole plan.
@@ -91,13 +91,13 @@ impl Speaker<'_> {
 
     pub(super) fn remedy_text(
         &self,
-        issue: &Finding,
+        finding: &Finding,
         remedy: &Remedy,
         length: Length,
     ) -> RemedyText {
-        let out_of_order = issue.still_out_of_order;
-        let is_ineffective = issue.ineffective.iter().flatten().any(|kind| *kind == remedy.kind);
-        let remedies = &issue.remedies;
+        let out_of_order = finding.still_out_of_order;
+        let is_ineffective = finding.ineffective.iter().flatten().any(|kind| *kind == remedy.kind);
+        let remedies = &finding.remedies;
         self.describe_remedy(
             remedy,
             Context { steps: &[], remedies, out_of_order, is_ineffective, length },
@@ -187,7 +187,7 @@ impl Speaker<'_> {
         code: Option<&str>,
         context: Context<'_>,
     ) -> String {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let mut change = self.fill(remedy, setting);
 
         if let Some(limit) = remedy.retry_limit.filter(|_| remedy.kind != RemedyKind::RetryLimit) {
@@ -216,9 +216,9 @@ impl Speaker<'_> {
         change
     }
 
-    /// Names those of an issue's remedies without which its offset reset would fail or be in vain.
+    /// Names those of an finding's remedies without which its offset reset would fail or be in vain.
     fn before_reset(&self, remedies: &[Remedy]) -> Option<String> {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let mut actions = Vec::new();
 
         for remedy in remedies.iter().take_while(|one| one.kind != RemedyKind::ResetOffset) {
@@ -239,7 +239,7 @@ impl Speaker<'_> {
     }
 
     fn measured_effect(&self, remedy: &Remedy, context: Context<'_>) -> Option<String> {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         remedy.change.as_ref()?;
 
         Some(match remedy.resumes_at_ms {
@@ -256,7 +256,7 @@ impl Speaker<'_> {
     }
 
     fn trade_off(&self, remedy: &Remedy, cost: Wording, context: Context<'_>) -> Option<String> {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let is_full = context.length == Length::Full;
         let mut sentences = Vec::new();
 
@@ -276,8 +276,11 @@ impl Speaker<'_> {
             sentences.push(text.good_dead_letters().to_owned());
         }
         if let Some(limit) = remedy.retry_limit {
-            let describe =
-                if limit.is_temporary { IssueText::outlasts_briefly } else { IssueText::outlasts };
+            let describe = if limit.is_temporary {
+                FindingText::outlasts_briefly
+            } else {
+                FindingText::outlasts
+            };
             sentences.push(describe(text, &self.locale.span(limit.outage_ms)));
         }
         sentences.extend(self.caveat(remedy, context.steps).map(str::to_owned));

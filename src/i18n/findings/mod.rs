@@ -1,4 +1,4 @@
-//! The presentation of a [`Diagnosis`]: each issue's title, total, example and remedies.
+//! The presentation of a [`Diagnosis`]: each finding's title, total, example and remedies.
 
 mod advice;
 mod answer;
@@ -23,7 +23,7 @@ use lockstep_sim::session::Session;
 pub(crate) use remedy::is_only_trade_off;
 pub use remedy::RemedyText;
 use remedy::{is_temporary, Length};
-pub(crate) use text::IssueText;
+pub(crate) use text::FindingText;
 pub use titles::cause_titles;
 
 use crate::code::remedy as remedy_code;
@@ -78,16 +78,16 @@ impl Speaker<'_> {
         self.locale.pick(", ", "，")
     }
 
-    /// Returns the heading of an issue, which names its cause.
-    pub fn issue_title(&self, issue: &Finding) -> &'static str {
-        titles::title(issue, self.locale)
+    /// Returns the heading of an finding, which names its cause.
+    pub fn finding_title(&self, finding: &Finding) -> &'static str {
+        titles::title(finding, self.locale)
     }
 
-    /// Returns the totals of an issue's symptoms over all consumer groups.
-    pub(crate) fn issue_total(&self, issue: &Finding) -> Option<String> {
+    /// Returns the totals of an finding's symptoms over all consumer groups.
+    pub(crate) fn finding_total(&self, finding: &Finding) -> Option<String> {
         let mut amounts = Vec::new();
         for kind in SymptomKind::ALL {
-            let own = issue.symptoms.iter().filter(|one| one.kind == *kind);
+            let own = finding.symptoms.iter().filter(|one| one.kind == *kind);
             let disorder = own.clone().fold(Disorder::default(), |sum, one| sum + one.disorder);
             if disorder.is_empty() {
                 amounts.push((amount_words(*kind), own.map(|one| one.total).sum()));
@@ -101,10 +101,10 @@ impl Speaker<'_> {
         let mut parts: Vec<String> =
             amounts.into_iter().map(|amount| self.counted(amount)).collect();
         let groups: std::collections::BTreeSet<GroupId> =
-            issue.symptoms.iter().filter_map(|one| one.group).collect();
+            finding.symptoms.iter().filter_map(|one| one.group).collect();
         parts.extend(
             (groups.len() > 1)
-                .then(|| IssueText(self.locale).in_groups(&number(groups.len() as i64))),
+                .then(|| FindingText(self.locale).in_groups(&number(groups.len() as i64))),
         );
         (!parts.is_empty()).then(|| parts.join(self.comma()))
     }
@@ -119,31 +119,31 @@ impl Speaker<'_> {
         resolve_plurals(format!("{} {}", number(total.into()), self.either(unit)))
     }
 
-    /// Describes the cause of an issue.
-    pub fn issue_cause(&self, issue: &Finding) -> String {
-        let cause = self.first_cause(issue);
-        match issue.second_cause {
+    /// Describes the cause of an finding.
+    pub fn finding_cause(&self, finding: &Finding) -> String {
+        let cause = self.first_cause(finding);
+        match finding.second_cause {
             Some(second) => self.two(cause, self.second_cause(second)),
             None => cause,
         }
     }
 
-    /// Like [`Self::issue_cause`], without the second cause that a replay has shown.
-    pub(crate) fn first_cause(&self, issue: &Finding) -> String {
-        self.cause_text(issue, Length::Full)
+    /// Like [`Self::finding_cause`], without the second cause that a replay has shown.
+    pub(crate) fn first_cause(&self, finding: &Finding) -> String {
+        self.cause_text(finding, Length::Full)
     }
 
     /// The short form leaves out a cause that says no more than the title and the factor.
-    fn cause_text(&self, issue: &Finding, length: Length) -> String {
-        let mut sentences = Vec::from_iter(issue.bad_consumer.map(|one| self.bad_consumer(one)));
-        if length == Length::Full || !factor::restates_cause(issue) {
-            sentences.push(self.qualified_cause(issue));
+    fn cause_text(&self, finding: &Finding, length: Length) -> String {
+        let mut sentences = Vec::from_iter(finding.bad_consumer.map(|one| self.bad_consumer(one)));
+        if length == Length::Full || !factor::restates_cause(finding) {
+            sentences.push(self.qualified_cause(finding));
         }
-        sentences.extend(self.trigger(issue));
+        sentences.extend(self.trigger(finding));
 
         // A slow consumer is the bottleneck itself.
-        let is_slow = matches!(issue.bad_consumer, Some(BadConsumer::Slow { .. }));
-        match &issue.factor {
+        let is_slow = matches!(finding.bad_consumer, Some(BadConsumer::Slow { .. }));
+        match &finding.factor {
             Some(RootFactor::Limit(_)) if is_slow => {}
             Some(factor) => sentences.push(self.root_factor(factor)),
             None => {}
@@ -151,18 +151,18 @@ impl Speaker<'_> {
         sentences.into_iter().reduce(|all, next| self.two(all, next)).unwrap_or_default()
     }
 
-    fn qualified_cause(&self, issue: &Finding) -> String {
-        let (text, cause) = (IssueText(self.locale), self.cause(&issue.cause));
-        if let (Cause::RetriesBlockQueue { .. }, Some(stall)) = (issue.cause, &issue.example) {
-            if let Some(ms) = stall.duration_ms.filter(|_| issue.has_recovered()) {
+    fn qualified_cause(&self, finding: &Finding) -> String {
+        let (text, cause) = (FindingText(self.locale), self.cause(&finding.cause));
+        if let (Cause::RetriesBlockQueue { .. }, Some(stall)) = (finding.cause, &finding.example) {
+            if let Some(ms) = stall.duration_ms.filter(|_| finding.has_recovered()) {
                 return text.failed_and_blocked(&self.msg(stall.example), &self.locale.left(ms));
             }
         }
 
-        let problem = issue.cause;
+        let problem = finding.cause;
         // The limit states the rates.
         if let (Cause::FallsBehind { group, topic, waiting, waited_ms, .. }, Some(_)) =
-            (problem, &issue.factor)
+            (problem, &finding.factor)
         {
             let waiting = number(waiting.into());
             return text.falls_behind(
@@ -175,17 +175,17 @@ impl Speaker<'_> {
 
         match problem {
             // The heading counts the messages, so one message group adds nothing.
-            Cause::Broken { root_cause, .. } if issue.example.is_some() => {
+            Cause::Broken { root_cause, .. } if finding.example.is_some() => {
                 return self.root_cause(&root_cause)
             }
             // The retry limit was never reached.
-            Cause::Poison { msg, failures, .. } if issue.has_recovered() => {
+            Cause::Poison { msg, failures, .. } if finding.has_recovered() => {
                 return text.failed_for_a_while(&self.msg(msg), failures);
             }
             _ => {}
         }
 
-        let how = match (problem, issue.advice) {
+        let how = match (problem, finding.advice) {
             (Cause::Lost { .. }, Some(Missing::SyncFlush)) => text.not_flushed(),
             (Cause::Lost { .. }, Some(Missing::Retention)) => text.deleted(),
             (Cause::Lost { .. }, Some(Missing::Room)) => text.dropped_by_timer(),
@@ -193,7 +193,7 @@ impl Speaker<'_> {
                 text.no_retry_queue()
             }
             (Cause::DeadTwice { .. }, _)
-                if issue
+                if finding
                     .remedies
                     .iter()
                     .any(|one| one.kind == RemedyKind::SingleMessageBatches) =>
@@ -202,55 +202,57 @@ impl Speaker<'_> {
             }
             (Cause::TwoOwners { .. }, Some(Missing::OrderlyListener(_))) => text.no_lock(),
             (Cause::Poison { failures, limit: Some(limit), .. }, _)
-                if failures > limit && !self.retries_outlast_delivery(issue) =>
+                if failures > limit && !self.retries_outlast_delivery(finding) =>
             {
                 text.counted_anew()
             }
-            _ if explains_part_of_stall(issue, problem) => text.part_of_stall(),
+            _ if explains_part_of_stall(finding, problem) => text.part_of_stall(),
             _ => return cause,
         };
         self.two(cause, how.to_owned())
     }
 
-    /// Returns the sentences that describe one example of an issue, and its cause.
-    pub(crate) fn issue_example(&self, issue: &Finding) -> Vec<String> {
-        let example = issue.example.iter().map(|one| self.example(one));
-        example.chain([self.issue_cause(issue)]).collect()
+    /// Returns the sentences that describe one example of an finding, and its cause.
+    pub(crate) fn finding_example(&self, finding: &Finding) -> Vec<String> {
+        let example = finding.example.iter().map(|one| self.example(one));
+        example.chain([self.finding_cause(finding)]).collect()
     }
 
-    /// Returns a labelled line for each symptom of an issue, and one for its cause.
-    pub fn issue_summary(&self, issue: &Finding) -> Vec<String> {
+    /// Returns a labelled line for each symptom of an finding, and one for its cause.
+    pub fn finding_summary(&self, finding: &Finding) -> Vec<String> {
         let (text, page) = (ObservationText(self.locale), PageText(self.locale));
-        let cause = self.issue_cause(issue);
-        if issue.symptoms.is_empty() {
+        let cause = self.finding_cause(finding);
+        if finding.symptoms.is_empty() {
             return vec![cause];
         }
-        let symptoms =
-            issue.symptoms.iter().map(|one| page.labelled(text.symptom(), &self.observation(one)));
+        let symptoms = finding
+            .symptoms
+            .iter()
+            .map(|one| page.labelled(text.symptom(), &self.observation(one)));
         symptoms.chain([page.labelled(text.cause(), &cause)]).collect()
     }
 
-    /// Describes the replays that confirm the cause of an issue. `quoted` looks up source lines.
-    pub(crate) fn issue_checks(
+    /// Describes the replays that confirm the cause of an finding. `quoted` looks up source lines.
+    pub(crate) fn finding_checks(
         &self,
-        issue: &Finding,
+        finding: &Finding,
         journal: &[(Ms, Command)],
         quoted: Quoted<'_>,
     ) -> Vec<String> {
         let describe =
-            |check| IssueText(self.locale).confirms(&self.change_of(check, journal, quoted));
-        issue.checks.iter().map(describe).collect()
+            |check| FindingText(self.locale).confirms(&self.change_of(check, journal, quoted));
+        finding.checks.iter().map(describe).collect()
     }
 
-    /// Returns a sentence if no remedy prevents the symptoms of an issue whose changes were replayed.
-    pub(crate) fn no_remedy(&self, issue: &Finding) -> Option<String> {
-        let text = IssueText(self.locale);
-        let tried = match issue.ineffective.as_ref()?.len() {
+    /// Returns a sentence if no remedy prevents the symptoms of an finding whose changes were replayed.
+    pub(crate) fn no_remedy(&self, finding: &Finding) -> Option<String> {
+        let text = FindingText(self.locale);
+        let tried = match finding.ineffective.as_ref()?.len() {
             0 => text.nothing_to_try().to_owned(),
             count => text.ineffective(count),
         };
-        match &issue.remedies[..] {
-            [] if issue.symptoms.is_empty() || issue.cause == Cause::Unknown => None,
+        match &finding.remedies[..] {
+            [] if finding.symptoms.is_empty() || finding.cause == Cause::Unknown => None,
             [] => Some(tried),
             [only] if only.kind == RemedyKind::Idempotence => {
                 Some(self.two(tried, text.at_least_once().to_owned()))
@@ -259,9 +261,9 @@ impl Speaker<'_> {
         }
     }
 
-    /// Returns the sentence for a diagnosis without issues.
-    pub(crate) fn without_issues(&self, summary: &Summary) -> String {
-        let (text, total) = (IssueText(self.locale), summary.total());
+    /// Returns the sentence for a diagnosis without findings.
+    pub(crate) fn without_findings(&self, summary: &Summary) -> String {
+        let (text, total) = (FindingText(self.locale), summary.total());
         if summary.is_cut_short {
             text.cut_short().to_owned()
         } else if total.account.unaccounted > 0 {
@@ -279,9 +281,9 @@ impl Speaker<'_> {
         }
     }
 
-    /// Says why a plan does not address the worst issue, if it does not.
+    /// Says why a plan does not address the worst finding, if it does not.
     pub fn unaddressed(&self, plan: &Plan) -> Option<&'static str> {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         Some(match plan.unaddressed? {
             Unaddressed::Recovered => text.recovered(),
             Unaddressed::TradeOff => text.only_trade_offs(),
@@ -299,9 +301,9 @@ impl Speaker<'_> {
         }
 
         if all.is_empty() {
-            IssueText(self.locale).gone().to_owned()
+            FindingText(self.locale).gone().to_owned()
         } else if plan.steps.iter().any(is_temporary) {
-            IssueText(self.locale).with_early_limit(&self.effects(&all))
+            FindingText(self.locale).with_early_limit(&self.effects(&all))
         } else {
             self.effects(&all)
         }
@@ -310,7 +312,7 @@ impl Speaker<'_> {
     /// Describes the run with the plan: its effects, a far higher peak lag, and the messages it leaves.
     fn plan_results(&self, diagnosis: &Diagnosis) -> Vec<String> {
         let Diagnosis { plan, after: Some(summary), .. } = diagnosis else { return Vec::new() };
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let before = diagnosis.summary.total();
         let after = summary.total();
 
@@ -364,7 +366,7 @@ impl Speaker<'_> {
 
             let totals = parts.join(separator);
             match effect.peak_lags {
-                Some([before, after]) => IssueText(self.locale).with_peak_lags(
+                Some([before, after]) => FindingText(self.locale).with_peak_lags(
                     &totals,
                     &number(before.into()),
                     &number(after.into()),
@@ -381,19 +383,20 @@ impl Speaker<'_> {
         let names = names.join(self.locale.pick(", ", "、"));
         match groups.len().saturating_sub(NAMED_GROUPS) {
             0 => names,
-            more => IssueText(self.locale).more_groups(&names, &number(more as i64)),
+            more => FindingText(self.locale).more_groups(&names, &number(more as i64)),
         }
     }
 
-    /// Formats the remedies of an issue, and adds them to those already `shown`.
+    /// Formats the remedies of an finding, and adds them to those already `shown`.
     pub(crate) fn remedies_lines<'r>(
         &self,
-        issue: &'r Finding,
+        finding: &'r Finding,
         shown: &mut Vec<&'r Remedy>,
         describe: &dyn Fn(&Change) -> String,
     ) -> Vec<String> {
-        let lines = |remedy| self.remedy_lines(self.remedy(issue, remedy), remedy, shown, describe);
-        issue.remedies.iter().flat_map(lines).collect()
+        let lines =
+            |remedy| self.remedy_lines(self.remedy(finding, remedy), remedy, shown, describe);
+        finding.remedies.iter().flat_map(lines).collect()
     }
 
     /// Formats a remedy. One that is among those already `shown` gets only its measured effect.
@@ -404,7 +407,7 @@ impl Speaker<'_> {
         shown: &mut Vec<&'r Remedy>,
         describe: &dyn Fn(&Change) -> String,
     ) -> Vec<String> {
-        let (text, page) = (IssueText(self.locale), PageText(self.locale));
+        let (text, page) = (FindingText(self.locale), PageText(self.locale));
         let is_repeated = shown.iter().any(|known| is_same_change(known, remedy));
         if is_repeated {
             own.setting = page.sourced(&own.setting, text.as_above());
@@ -434,9 +437,8 @@ impl Speaker<'_> {
     ) -> String {
         let described = self.change_of(change, session.journal(), quoted);
         match change.end_after(until_ms) {
-            Some(end_ms) => {
-                IssueText(self.locale).with_end(&described, &lockstep_scenario::write_time(end_ms))
-            }
+            Some(end_ms) => FindingText(self.locale)
+                .with_end(&described, &lockstep_scenario::write_time(end_ms)),
             None => described,
         }
     }
@@ -459,20 +461,20 @@ impl Speaker<'_> {
         order: &RunOrder,
         quoted: Quoted<'_>,
     ) -> Vec<String> {
-        let (text, page) = (IssueText(self.locale), PageText(self.locale));
+        let (text, page) = (FindingText(self.locale), PageText(self.locale));
         let (mut lines, mut shown) = (Vec::new(), Vec::new());
         let describe =
             &|change: &Change| self.fix_of(change, session, diagnosis.summary.until_ms, quoted);
-        for issue in &diagnosis.findings {
+        for finding in &diagnosis.findings {
             if !lines.is_empty() {
                 lines.push(String::new());
             }
-            lines.push(self.issue_title(issue).to_owned());
+            lines.push(self.finding_title(finding).to_owned());
             lines.extend(
-                self.issue_total(issue)
+                self.finding_total(finding)
                     .map(|total| format!("  {}", page.labelled(text.total(), &total))),
             );
-            let example = self.issue_example(issue).into_iter();
+            let example = self.finding_example(finding).into_iter();
             let labels = [text.example(), ObservationText(self.locale).cause()]
                 .into_iter()
                 .skip(2 - example.len());
@@ -481,16 +483,16 @@ impl Speaker<'_> {
                     .zip(example)
                     .map(|(label, sentence)| format!("  {}", page.labelled(label, &sentence))),
             );
-            let facts = issue.evidence.iter().filter_map(|i| session.facts().get(*i as usize));
+            let facts = finding.evidence.iter().filter_map(|i| session.facts().get(*i as usize));
             let evidence = facts
                 .map(|record| self.dated(session, record))
-                .chain(self.issue_checks(issue, session.journal(), quoted));
+                .chain(self.finding_checks(finding, session.journal(), quoted));
             section(&mut lines, page.colon(page.evidence()), evidence);
-            let remedies = self.remedies_lines(issue, &mut shown, describe);
+            let remedies = self.remedies_lines(finding, &mut shown, describe);
             section(
                 &mut lines,
                 page.colon(text.change()),
-                remedies.into_iter().chain(self.no_remedy(issue)),
+                remedies.into_iter().chain(self.no_remedy(finding)),
             );
         }
         if lines.is_empty() {
@@ -526,7 +528,7 @@ impl Speaker<'_> {
 }
 
 /// Whether a problem lasted for clearly less time than the stall in its example.
-fn explains_part_of_stall(issue: &Finding, problem: Cause) -> bool {
+fn explains_part_of_stall(finding: &Finding, problem: Cause) -> bool {
     let (Cause::Held { waited_ms, .. }
     | Cause::Hung { waited_ms, .. }
     | Cause::DeadOwner { waited_ms, .. }) = problem
@@ -534,11 +536,11 @@ fn explains_part_of_stall(issue: &Finding, problem: Cause) -> bool {
         return false;
     };
 
-    let explained_ms = match issue.factor {
+    let explained_ms = match finding.factor {
         Some(RootFactor::NoConsumer { for_ms, .. }) => waited_ms + for_ms,
         _ => waited_ms,
     };
-    let stall = issue.example.as_ref().filter(|one| one.kind == SymptomKind::Stalled);
+    let stall = finding.example.as_ref().filter(|one| one.kind == SymptomKind::Stalled);
     stall.and_then(|one| one.duration_ms).is_some_and(|ms| ms - explained_ms >= UNEXPLAINED_MS)
 }
 

@@ -9,22 +9,22 @@ use lockstep_sim::model::Version;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 
-use super::IssueText;
+use super::FindingText;
 use crate::sentence::Speaker;
 use crate::sweep::{rate, SweepText};
 use crate::{clock, number};
 
 impl Speaker<'_> {
     /// Returns the figure that an example of one message does not show.
-    pub(super) fn trigger(&self, issue: &Finding) -> Option<String> {
-        let text = IssueText(self.locale);
+    pub(super) fn trigger(&self, finding: &Finding) -> Option<String> {
+        let text = FindingText(self.locale);
         let exceeds_limit = |group, attempts: u32| {
             self.is_not_renewed(group)
                 && i64::from(attempts)
                     > i64::from(self.world.shared.group(group).pop.retry_max_times) + 1
         };
 
-        match issue.cause {
+        match finding.cause {
             Cause::RetriesExhausted { group, attempts, .. }
             | Cause::GivenUp { group, attempts, .. }
                 if exceeds_limit(group, attempts) =>
@@ -38,9 +38,9 @@ impl Speaker<'_> {
             | Cause::Stands { reason: Reason::OfAbsentMember { .. }, .. } => {
                 return Some(self.heartbeat_timeout());
             }
-            Cause::RetriesBlockQueue { .. } => return self.several_failed(issue),
+            Cause::RetriesBlockQueue { .. } => return self.several_failed(finding),
             Cause::RetriesExhausted { .. } | Cause::GivenUp { .. }
-                if issue
+                if finding
                     .remedies
                     .iter()
                     .any(|one| one.kind == RemedyKind::SingleMessageReceives) =>
@@ -48,14 +48,14 @@ impl Speaker<'_> {
                 return Some(text.shared_attempts().to_owned());
             }
             Cause::AckMissed { .. }
-                if issue.symptoms.iter().any(|one| one.kind == SymptomKind::DeadLettered) =>
+                if finding.symptoms.iter().any(|one| one.kind == SymptomKind::DeadLettered) =>
             {
                 return Some(text.acks_used_attempts().to_owned());
             }
-            Cause::Poison { .. } if self.retries_outlast_delivery(issue) => {
+            Cause::Poison { .. } if self.retries_outlast_delivery(finding) => {
                 Some(self.two(text.not_renewed().to_owned(), text.limit_is_later().to_owned()))
             }
-            Cause::Poison { .. } | Cause::GivenUp { with: 0, .. } => self.several_failed(issue),
+            Cause::Poison { .. } | Cause::GivenUp { with: 0, .. } => self.several_failed(finding),
             Cause::InvisibleTooShort { group, .. } => {
                 let members = self.world.clients.iter().filter(|one| one.group() == group);
                 let durations = members.map(|one| match one.grpc()?.kind {
@@ -64,10 +64,10 @@ impl Speaker<'_> {
                 });
                 Some(text.invisible_for(&self.locale.span(durations.min()??)))
             }
-            Cause::Subscriptions { group, .. } => self.different_topics(issue, group),
+            Cause::Subscriptions { group, .. } => self.different_topics(finding, group),
             Cause::Held { by: Held::Lost { .. }, .. } => Some(text.lost_answer().to_owned()),
             Cause::FallsBehind { .. } => {
-                issue.stopped_consumer.map(|client| text.consumer_is_gone(self.client(client)))
+                finding.stopped_consumer.map(|client| text.consumer_is_gone(self.client(client)))
             }
             _ => None,
         }
@@ -81,9 +81,9 @@ impl Speaker<'_> {
     }
 
     /// Whether a failing message is delivered again before its consumer has used up the retries.
-    pub(super) fn retries_outlast_delivery(&self, issue: &Finding) -> bool {
-        let Cause::Poison { group, limit: Some(limit), .. } = issue.cause else { return false };
-        if !self.is_not_renewed(group) || issue.has_recovered() {
+    pub(super) fn retries_outlast_delivery(&self, finding: &Finding) -> bool {
+        let Cause::Poison { group, limit: Some(limit), .. } = finding.cause else { return false };
+        if !self.is_not_renewed(group) || finding.has_recovered() {
             return false;
         }
 
@@ -96,16 +96,16 @@ impl Speaker<'_> {
         })
     }
 
-    fn several_failed(&self, issue: &Finding) -> Option<String> {
-        let count = issue.symptoms.first()?.messages.len();
-        let is_general = count > 1 && issue.bad_consumer.is_none();
-        is_general.then(|| IssueText(self.locale).several_failed().to_owned())
+    fn several_failed(&self, finding: &Finding) -> Option<String> {
+        let count = finding.symptoms.first()?.messages.len();
+        let is_general = count > 1 && finding.bad_consumer.is_none();
+        is_general.then(|| FindingText(self.locale).several_failed().to_owned())
     }
 
     /// Names the topics of a group's members, if those have none in common.
-    fn different_topics(&self, issue: &Finding, group: GroupId) -> Option<String> {
-        let text = IssueText(self.locale);
-        let has = |kind| issue.remedies.iter().any(|one| one.kind == kind);
+    fn different_topics(&self, finding: &Finding, group: GroupId) -> Option<String> {
+        let text = FindingText(self.locale);
+        let has = |kind| finding.remedies.iter().any(|one| one.kind == kind);
         if has(RemedyKind::SameSubscription) || !has(RemedyKind::GroupPerListener) {
             return None;
         }
@@ -127,7 +127,7 @@ impl Speaker<'_> {
     }
 
     fn heartbeat_timeout(&self) -> String {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let model = &self.world.shared.model;
         let time = self.locale.span(model.channel_expired_timeout_ms);
 
@@ -139,7 +139,7 @@ impl Speaker<'_> {
     }
 
     pub(super) fn bad_consumer(&self, consumer: BadConsumer) -> String {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let name = self.client(consumer.client());
         match consumer {
             BadConsumer::Failing { failures, of_others, .. } => text.fails_on(
@@ -157,7 +157,7 @@ impl Speaker<'_> {
     }
 
     pub(crate) fn second_cause(&self, second: SecondCause) -> String {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         let lead = match (second.has_example, second.count) {
             (true, 1) => text.example_has_second_cause().to_owned(),
             (true, count) => text.example_and_others_have_second_cause(count - 1),
@@ -165,7 +165,7 @@ impl Speaker<'_> {
         };
         let cause = if second.cause == Cause::Unknown {
             text.second_cause_unknown().to_owned()
-        } else if second.is_of_other_issue {
+        } else if second.is_of_other_finding {
             text.of_other_finding(&self.cause(&second.cause))
         } else {
             text.in_that_replay(&self.cause(&second.cause))
@@ -179,12 +179,12 @@ impl Speaker<'_> {
             return SweepText(self.locale).why(limit);
         };
         let call_ms = (limit.service_ms - limit.pause_ms).round() as i64;
-        IssueText(self.locale)
+        FindingText(self.locale)
             .slower_calls(&self.locale.duration(call_ms), &self.locale.duration(usual_ms))
     }
 
     pub(super) fn root_factor(&self, factor: &RootFactor) -> String {
-        let text = IssueText(self.locale);
+        let text = FindingText(self.locale);
         match *factor {
             RootFactor::Limit(ref limit) => {
                 let mut capacity = text.capacity(&rate(limit.capacity), &rate(limit.rate));
@@ -231,7 +231,8 @@ impl Speaker<'_> {
                 text.retry_pause(&self.locale.duration(pause_ms), setting)
             }
             RootFactor::LongCall { client, msg, took_ms, is_running, invisible_ms, .. } => {
-                let describe = if is_running { IssueText::call_runs } else { IssueText::call_took };
+                let describe =
+                    if is_running { FindingText::call_runs } else { FindingText::call_took };
                 let call =
                     describe(text, self.client(client), &self.msg(msg), &self.locale.left(took_ms));
                 match invisible_ms {
@@ -244,9 +245,9 @@ impl Speaker<'_> {
     }
 }
 
-/// Whether the factor of an issue has the facts of its cause, and more.
-pub(super) fn restates_cause(issue: &Finding) -> bool {
-    match (&issue.factor, issue.cause) {
+/// Whether the factor of an finding has the facts of its cause, and more.
+pub(super) fn restates_cause(finding: &Finding) -> bool {
+    match (&finding.factor, finding.cause) {
         (Some(RootFactor::LongCall { .. }), Cause::CallBlocksQueue { .. }) => true,
         (Some(RootFactor::SendPath { .. }), Cause::SendsFailed { .. }) => true,
         (Some(RootFactor::Limit(_)), Cause::FallsBehind { .. } | Cause::HotGroup { .. }) => true,
@@ -254,7 +255,7 @@ pub(super) fn restates_cause(issue: &Finding) -> bool {
     }
 }
 
-/// Returns the title of an issue with this factor, in English and in Chinese.
+/// Returns the title of an finding with this factor, in English and in Chinese.
 #[rustfmt::skip]
 pub(super) fn title(factor: &RootFactor) -> Option<(&'static str, &'static str)> {
     Some(match factor {
