@@ -77,7 +77,7 @@ impl FieldVisitor for Fields<'_> {
             Field::Party(party) => self.set(key, names.party_name(party)),
             Field::Number(number) => self.set(key, number),
             Field::Flag(flag) => self.set(key, flag),
-            Field::Code(value) => self.set(key, value.code().to_owned() + &value.arguments()),
+            Field::Code(value) => self.set(key, value.code_with_arguments()),
             Field::Null => self.set(key, Value::Null),
             Field::Absent => self,
         };

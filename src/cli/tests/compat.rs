@@ -166,7 +166,7 @@ fn fmt_rewrites_a_file_unless_it_only_checks() {
     assert_eq!(text(), "topic    orders 1 queue\n");
 }
 
-/// Between them, the scenarios produce every released kind of fact and of violation.
+/// Between them, the scenarios produce every recorded kind of fact and of violation.
 #[test]
 fn json_traces_match_the_recorded_digests() {
     let folder = workspace("digests");

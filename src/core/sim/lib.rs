@@ -4,8 +4,8 @@
 //! Each module imports only from those listed before it: [`base`], [`model`], [`rules`],
 //! [`protocol`], [`runtime`], `nodes`, [`world`], [`monitor`], [`session`].
 //!
-//! The documentation omits `nodes` and other internals. They are public for the workspace's other
-//! crates and for programs written against earlier releases.
+//! The guide of `lockstep-core` shows which items are stable. The others are public for the
+//! workspace's other crates.
 
 pub mod base;
 pub mod model;

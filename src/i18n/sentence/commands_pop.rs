@@ -1,6 +1,7 @@
 //! Descriptions of broker commands and gRPC/POP commands.
 
 use crate::deployment::DeploymentText;
+use lockstep_sim::base::code::Code as _;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, ResetTarget, Subscription};
 use lockstep_sim::protocol::fact::BrokerStop;
@@ -100,9 +101,7 @@ impl Speaker<'_> {
                 action.serve_requests(proxy, self.request(*request))
             }
             PopCommand::SetProducer { producer, setting } => match setting {
-                ProducerSetting::Sdk(sdk) => {
-                    action.set_producer(producer, "SDK", &format!("{sdk:?}"))
-                }
+                ProducerSetting::Sdk(sdk) => action.set_producer(producer, "SDK", sdk.code()),
                 ProducerSetting::ChecksTypes(on) => {
                     action.set_producer(producer, "validateMessageType", &on.to_string())
                 }

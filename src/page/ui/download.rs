@@ -7,8 +7,8 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlDialogElement, Response, Url};
 
 use crate::i18n::Locale;
+use crate::state::job::text::ToolsText;
 use crate::ui::storage::text::StorageText;
-use crate::ui::tools_text::ToolsText;
 
 /// Downloads `text` as a file. If the download cannot start, a dialog offers the text to copy.
 /// A page cannot tell whether the browser blocks a download that has started.

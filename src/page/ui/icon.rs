@@ -39,6 +39,7 @@ pub(crate) enum Icon {
     Flag,
     Pair,
     Send,
+    Code,
 }
 
 impl Icon {
@@ -77,6 +78,7 @@ impl Icon {
             Self::Flag => ("M4 14V2.6h8.2L10 5.8l2.2 3.2H4", ""),
             Self::Pair => ("M2 3.2h5v9.6H2zM9 3.2h5v9.6H9z", ""),
             Self::Send => ("M2.2 7.4L13.8 2.2 10.2 13.8 7.4 9zM7.4 9l6.2-6.6", ""),
+            Self::Code => ("M5.6 4.4L2 8l3.6 3.6M10.4 4.4L14 8l-3.6 3.6", ""),
             Self::External => ("M7 3H3v10h10V9M9.4 2.8h3.8v3.8M13 3L7.6 8.4", ""),
         }
     }
@@ -90,11 +92,6 @@ pub(crate) fn icon(icon: Icon) -> Html {
 /// Renders an icon at the given size.
 pub(crate) fn sized(icon: Icon, px: u32) -> Html {
     of_paths(icon.paths(), px)
-}
-
-/// Renders two angle brackets. [`Icon`] is released, so it cannot gain a variant for them.
-pub(crate) fn code_icon() -> Html {
-    of_paths(("M5.6 4.4L2 8l3.6 3.6M10.4 4.4L14 8l-3.6 3.6", ""), 16)
 }
 
 /// A rounded square with five holes, which wind the other way.

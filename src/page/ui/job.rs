@@ -10,10 +10,10 @@ use crate::i18n::summary::RunReport;
 use crate::i18n::sweep::SweepReport;
 use crate::platform::real_time;
 use crate::platform::worker::Worker;
+use crate::state::job::text::ToolsText;
 use crate::state::job::{Job, Report, Task};
 use crate::state::playground::fix::Fix;
 use crate::ui::focus;
-use crate::ui::tools_text::ToolsText;
 use crate::ui::workbench::panel::prose;
 
 /// One result of a job.

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::diagram::layout::{install_rows, Picture};
 use crate::diagram::scene::Scene;
 use crate::i18n::Locale;
+use crate::platform::panic::PanicText;
 use crate::state::deferred::Deferred;
 use crate::state::focus_view::FocusView;
 use crate::state::frame::Frame;
@@ -31,7 +32,6 @@ use crate::ui::presenter::{PresenterScreen, SlidePicker};
 use crate::ui::run_page::{self, Parts};
 use crate::ui::setup::RunEnd;
 use crate::ui::share::{ShareCard, Shared};
-use crate::ui::shell_text::Shell;
 use crate::ui::workbench::comparison::{CompareMenu, ComparisonView};
 use crate::ui::workbench::regions;
 use crate::ui::workbench::verdicts::Verdicts;
@@ -206,7 +206,7 @@ pub(crate) fn indicator(delay: Option<Delay>, locale: Locale) -> Html {
         Delay::Failed => html! {
             <div class="notice" data-testid="chunk-failed">
                 <p>{ text.part_not_downloaded() }</p>
-                <button class="button small" onclick={reload}>{ Shell(locale).reload() }</button>
+                <button class="button small" onclick={reload}>{ PanicText(locale).reload() }</button>
             </div>
         },
     });

@@ -82,7 +82,6 @@ pub(crate) mod text_width;
 mod time_slider;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod token;
-pub(crate) mod tools_text;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod track;
 #[cfg(target_arch = "wasm32")]

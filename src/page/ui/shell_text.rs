@@ -31,13 +31,10 @@ crate::i18n::catalogue! {
         link_copied = "Link copied", "链接已复制";
         drag_panel = "Resize the panel: drag or use the arrow keys; double-click or press Home to reset", "调整面板宽度：拖动或使用方向键，双击或按 Home 重置";
         drag_timeline = "Resize the timeline: drag or use the arrow keys; double-click or press Home to reset", "调整时间线高度：拖动或使用方向键，双击或按 Home 重置";
-        failed = "Lockstep has crashed", "Lockstep 已崩溃";
-        failed_hint = "An internal error occurred; details are below. Your scenario is still available from the URL or its file.", "发生内部错误，详情如下。你仍可通过 URL 或场景文件重新打开该场景。";
         damaged_link = "This link is invalid: it was truncated or modified. Ask the sender for a new link.", "链接无效：可能已被截断或修改。请向分享者重新获取链接。";
         text_elsewhere = "This scenario is too large for a URL and is stored only in the browser tab where it was run. Ask the sender for a share link or the scenario file.", "该场景过大，无法写入 URL，因此只保存在最初运行该场景的浏览器标签页中。请向此 URL 的发送者索取分享链接或场景文件。";
         link_with_mistakes = "The scenario in this link has errors and cannot run. The errors are marked in the scenario source in the panel.", "链接中的场景有错误，无法运行。请在面板的场景源码中查看标出的错误。";
         dismiss = "Dismiss this notice", "关闭提示";
-        reload = "Reload the page", "重新加载页面";
     }
     with {
         failed_sends(count: &str) = "{count} ‹send|sends› failed", "{count} 次发送失败";

@@ -13,7 +13,6 @@ use lockstep_sim::session::Session;
 use super::answers::answer;
 use super::incidents::incident;
 use super::reported_cases::diagnosed;
-use crate::analysis::helpers::word;
 use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{changed, fault, fifo};
 
@@ -327,18 +326,6 @@ at 10s cut c1 from broker
 at 15s p1 sends A1 A2 A3
 at 20s heal c1 and broker
 run until 200s",
-    // A partition that delays nothing.
-    "model 5.5
-group billing reads orders fifo, handles in 70s
-consumer c1 in billing grpc push
-at 9s p1 sends A1 A2
-run until 200s",
-    "model 5.5
-group billing reads orders fifo, retry-policy customized 60s
-consumer c1 in billing grpc push
-at 9s p1 sends A1 A2
-at 9s A1 fails once
-run until 200s",
     "group billing reads orders fifo
 consumer c1 in billing simple
 at 10s p1 sends A1 A2
@@ -354,19 +341,45 @@ at 10s p1 sends A1 in a transaction that stays open, checks answered unknown com
 run until 300s",
 ];
 
-#[test]
-fn a_partition_from_the_producer_is_not_blamed_for_a_long_call() {
-    let program = program(
+/// Long waits that no fault causes, and their cause.
+const WITHOUT_FAULT: &[(&str, &str)] = &[
+    // The partition delays nothing.
+    (
         "group billing reads orders orderly, handles in 70s
 consumer c1 in billing
 at 9s p1 sends A1 A2
 at 10s cut c1 from p1
 at 75s heal c1 and p1
 run until 200s",
-    );
-    let findings = found(&play(&program), program.until_ms);
-    let causes: Vec<_> = findings.iter().map(|finding| word(&finding.cause)).collect();
-    assert_eq!(causes, ["CallBlocksQueue"]);
+        "call-blocks-queue",
+    ),
+    (
+        "model 5.5
+group billing reads orders fifo, handles in 70s
+consumer c1 in billing grpc push
+at 9s p1 sends A1 A2
+run until 200s",
+        "call-blocks-queue",
+    ),
+    (
+        "model 5.5
+group billing reads orders fifo, retry-policy customized 60s
+consumer c1 in billing grpc push
+at 9s p1 sends A1 A2
+at 9s A1 fails once
+run until 200s",
+        "retries-block-queue",
+    ),
+];
+
+#[test]
+fn a_long_call_or_retry_is_the_only_cause_of_its_stall() {
+    for (lines, cause) in WITHOUT_FAULT {
+        let program = program(lines);
+        let findings = found(&play(&program), program.until_ms);
+        let causes: Vec<_> = findings.iter().map(Finding::code).collect();
+        assert_eq!(causes, [*cause], "{lines}");
+    }
 }
 
 #[test]

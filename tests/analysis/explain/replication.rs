@@ -80,7 +80,7 @@ fn lost_disk_takes_the_messages_that_no_slave_has() {
 
 #[test]
 fn the_report_of_a_loss_with_a_disk_has_the_rule_of_replication() {
-    let session = played(&failover("lost-disk").replace("s1 of broker", "s1 of broker, lag 20s"));
+    let session = played(&scenario("tests/data/scenarios/diagnoses/disk-lost-before-copy.scn"));
     let first = verdicts(&session).into_iter().find(|one| one.guarantee == Guarantee::NothingLost);
     let breach = first.and_then(|verdict| verdict.first).unwrap();
 

@@ -10,6 +10,11 @@ pub trait Code {
     fn arguments(&self) -> String {
         String::new()
     }
+
+    /// Returns the code followed by its arguments.
+    fn code_with_arguments(&self) -> String {
+        self.code().to_owned() + &self.arguments()
+    }
 }
 
 /// Implements [`Code`] from a table of all variants. Several variants may share a code.

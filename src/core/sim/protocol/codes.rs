@@ -1,5 +1,6 @@
-//! The JSON codes of the values in facts.
+//! The stable names of the values in facts and commands.
 
+use super::command::{Selector, SendMode};
 use super::fact::{
     BrokerStop, CloseCause, Decision, DeleteReason, DropReason, FilterSide, GrantKind, LeaveReason,
     LockMissing, PullPause, PullRefusal, RequestKind, ResetHow, RoundCause, RouteLoss, SendFailure,
@@ -7,9 +8,10 @@ use super::fact::{
 };
 use super::pop::{AckResult, ActKind, Cache, RenewalEnd, Wake};
 use super::pop_packet::GrpcCode;
-use crate::base::listener::Outcome;
+use crate::base::listener::{ListenerKind, Outcome};
 use crate::codes;
 use crate::rules::message_type::TopicType;
+use crate::rules::routing::Sdk;
 
 codes!(BrokerStop { Clean "Clean", Crash "Crash", PowerLoss "PowerLoss", DiskLoss "PowerLoss" });
 
@@ -144,6 +146,24 @@ codes!(Outcome {
 
 codes!(TopicType {
     Normal "Normal", Fifo "Fifo", Delay "Delay", Transaction "Transaction", Mixed "Mixed",
+});
+
+codes!(ListenerKind { Orderly "Orderly", Concurrent "Concurrent" });
+
+codes!(SendMode { Sync "Sync", Async "Async" });
+
+codes!(Selector {
+    MessageGroup "MessageGroup", Hash "Hash", AbsHash "AbsHash", Modulo "Modulo",
+    RoundRobin "RoundRobin", Queue "Queue",
+}
+    fn arguments(&self) -> String {
+        let Self::Queue(queue) = self else { return String::new() };
+        format!("({queue})")
+    }
+);
+
+codes!(Sdk {
+    Java "Java", Go "Go", Node "Node", Rust "Rust", Python "Python", Cpp "Cpp", CSharp "CSharp",
 });
 
 /// Returns the name of a status within a failure. In a field of its own, it is a number.

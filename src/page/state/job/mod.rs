@@ -5,6 +5,7 @@ mod by_name;
 mod results;
 mod search;
 mod sweep;
+pub(crate) mod text;
 
 use lockstep_analysis::explore::{FaultKind, Goal};
 use lockstep_scenario::Parameter;

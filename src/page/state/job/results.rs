@@ -4,10 +4,10 @@ use lockstep_scenario::{load, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 
+use super::text::ToolsText;
 use super::{Job, Report};
 use crate::i18n::clock;
 use crate::i18n::summary::Reporter;
-use crate::ui::tools_text::ToolsText;
 
 /// Progress steps of one run. A diagnosis or a second run counts as many again.
 const STEPS: u32 = 20;

@@ -4,12 +4,12 @@ use lockstep_analysis::explore::{Causes, DistinctCause, Goal, Options, Search};
 use lockstep_analysis::order::GroupOrder;
 use lockstep_scenario::{load, play};
 
+use super::text::ToolsText;
 use super::{Job, Report, SearchSettings};
 use crate::i18n::diagnostics::ProblemText;
 use crate::i18n::explore::ExploreText;
 use crate::i18n::number;
 use crate::i18n::order::OrderWords;
-use crate::ui::tools_text::ToolsText;
 
 /// Reports the list of distinct causes whenever it changes, and returns the closing sentences.
 pub(super) fn run(job: &Job, settings: &SearchSettings, report: &mut dyn FnMut(Report)) -> String {

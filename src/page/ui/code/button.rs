@@ -8,7 +8,7 @@ use super::text::CodeText;
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::teaching::context::use_teaching;
-use crate::ui::icon::code_icon;
+use crate::ui::icon::{icon, Icon};
 
 pub(crate) const BUTTON: &str = ".code-button";
 
@@ -36,7 +36,7 @@ pub(crate) fn CodeButton(Props { class, frame }: &Props) -> Html {
 
     html! {
         <button class={classes!(*class, "code-button")} hidden={!has_code} title={text.hint()} aria-label={text.code()} aria-pressed={view.shows_code.to_string()} {onclick}>
-            { code_icon() }<span>{ text.code() }</span>
+            { icon(Icon::Code) }<span>{ text.code() }</span>
         </button>
     }
 }

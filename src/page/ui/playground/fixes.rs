@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::summary::SummaryText;
-use crate::ui::tools_text::ToolsText;
+use crate::state::job::text::ToolsText;
 use web_sys::Element;
 use yew::prelude::*;
 

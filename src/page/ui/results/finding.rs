@@ -8,11 +8,11 @@ use crate::i18n::{clock, Locale};
 use crate::state::comments;
 use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
+use crate::state::job::text::ToolsText;
 use crate::state::msg::Msg;
 use crate::state::playground::fix::FixText;
 use crate::ui::copy::CopyButton;
 use crate::ui::focus;
-use crate::ui::tools_text::ToolsText;
 use crate::ui::workbench::panel::prose;
 
 /// Returns a click handler that sends `messages`, which lead back to the diagram.

@@ -12,11 +12,11 @@ use yew::prelude::*;
 use crate::i18n::explore::ExploreText;
 use crate::i18n::{number, span};
 use crate::state::frame::Frame;
+use crate::state::job::text::ToolsText;
 use crate::state::job::{Job, SearchSettings, Task};
 use crate::state::msg::Msg;
 use crate::ui::focus;
 use crate::ui::job::{use_job, Finding, JobHandle};
-use crate::ui::tools_text::ToolsText;
 use crate::ui::workbench::panel::prose;
 
 /// Maximum number of schedules in one search.

@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use crate::i18n::sweep::{SweepReport, SweepRow, SweepText};
 use crate::i18n::{number, Locale};
+use crate::state::job::text::ToolsText;
 use crate::state::job::{Job, Task};
 use crate::ui::job::JobHandle;
-use crate::ui::tools_text::ToolsText;
 use crate::ui::workbench::panel::{prose, Field};
 
 /// The user's choice. It outlives the card, like the job.

@@ -8,9 +8,9 @@ use super::use_results;
 use crate::i18n::compare::CompareText;
 use crate::i18n::summary::{RunReport, SummaryText};
 use crate::state::frame::Frame;
+use crate::state::job::text::ToolsText;
 use crate::state::setup::{use_setup, Request};
 use crate::ui::focus;
-use crate::ui::tools_text::ToolsText;
 use crate::ui::workbench::panel::prose;
 
 /// Maximum number of figures. The Results view has all of them.

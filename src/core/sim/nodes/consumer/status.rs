@@ -1,6 +1,7 @@
 //! Lifecycle status of a consumer process.
 
 use crate::base::ids::Ms;
+use crate::codes;
 use crate::protocol::fact::StopKind;
 
 /// Lifecycle status of a consumer process.
@@ -18,3 +19,15 @@ pub enum Status {
     /// Ended.
     Ended(StopKind),
 }
+
+codes!(Status {
+    Running "Running", Stopping "Stopping", Hanging "Hanging", Ended "Ended",
+}
+    fn arguments(&self) -> String {
+        match self {
+            Self::Running | Self::Hanging => String::new(),
+            Self::Stopping { until_ms } => format!(" {{ until_ms: {until_ms} }}"),
+            Self::Ended(how) => format!("({})", how.code()),
+        }
+    }
+);

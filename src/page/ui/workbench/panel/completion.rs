@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 use crate::i18n::reference::translate;
 use crate::i18n::Locale;
+use crate::state::job::text::ToolsText;
 use crate::ui::prose::prose;
-use crate::ui::tools_text::ToolsText;
 
 /// Element id of the list.
 pub(super) const LIST: &str = "completions";

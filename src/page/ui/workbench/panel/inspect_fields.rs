@@ -1,5 +1,6 @@
 //! Inspector fields for each kind of entity, as held by the broker or a client.
 
+use lockstep_sim::base::code::Code as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, SeriesId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Task;
@@ -208,8 +209,8 @@ fn client_fields(core: &RunData, id: ClientId) -> Vec<Line> {
     let queues: Vec<String> = client.queues.keys().map(|q| queue_name(shared, *q)).collect();
     let mut lines = vec![
         Line::new("consumerGroup", group.name.clone()),
-        Line::new("messageListener", format!("{:?}", client.listener)),
-        Line::new("status", format!("{:?}", client.status)),
+        Line::new("messageListener", client.listener.code_with_arguments()),
+        Line::new("status", client.status.code_with_arguments()),
         Line::new("created", clock(client.created_ms)),
         Line::new("consumeThreadMin", client.threads.to_string()),
         Line::new("busyThreads", client.busy.to_string()),
@@ -258,15 +259,15 @@ fn producer_fields(frame: &Frame, core: &RunData, id: ProducerId) -> Vec<Line> {
     };
     let mut lines = vec![
         Line::new("producerGroup", producer.name.to_string()),
-        Line::new("mode", format!("{:?}", producer.mode)),
+        Line::new("mode", producer.mode.code_with_arguments()),
         Line::new("threads", producer.threads.len().to_string()),
         Line::new("stored", number(i64::from(producer.sent))),
     ];
     let world = core.session.world();
     let (own, model) = (&world.producers[id.index()], &world.shared.model);
-    lines.push(Line::new("selector", format!("{:?}", own.selector)));
+    lines.push(Line::new("selector", own.selector.code_with_arguments()));
     if producer.grpc {
-        lines.push(Line::new("language", format!("{:?}", own.sdk)));
+        lines.push(Line::new("language", own.sdk.code_with_arguments()));
         lines.push(Line::new("requestTimeout", ms(model.grpc_request_timeout_ms)));
     } else {
         lines.push(Line::new("sendMsgTimeout", ms(model.send_msg_timeout_ms)));

@@ -1,5 +1,6 @@
 //! Inspector fields for gRPC/POP state in the broker, proxy and client, under their RocketMQ names.
 
+use lockstep_sim::base::code::Code as _;
 use lockstep_sim::base::ids::{AttemptId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::nodes::broker::pop::OrderInfo;
 use lockstep_sim::nodes::broker::Broker;
@@ -109,7 +110,7 @@ pub(crate) fn client(world: &World, client: &GrpcClient) -> Vec<Line> {
         Line::new("clientType", kind),
         Line::new("clientVersion", format!("Java {}", lockstep_sim::model::GRPC_CLIENT)),
         Line::new("endpoints", names.proxies[client.proxy.index()].clone()),
-        Line::new("status", format!("{:?}", client.status)),
+        Line::new("status", client.status.code_with_arguments()),
         Line::new("created", clock(client.created_ms)),
     ];
     if let Some(fifo) = client.fifo {

@@ -7,6 +7,7 @@ use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 use crate::i18n::Locale;
+use crate::state::job::text::ToolsText;
 use crate::state::recent::{self, Entry, Status};
 use crate::state::storage::{self, title_of, Area};
 use crate::ui::dialog::use_dialog;
@@ -14,7 +15,6 @@ use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::storage::text::StorageText;
 use crate::ui::storage::{use_storage_change, DeleteButton};
-use crate::ui::tools_text::ToolsText;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {

@@ -9,10 +9,10 @@ use yew::prelude::*;
 
 use crate::i18n::reference::translate;
 use crate::i18n::Locale;
+use crate::state::job::text::ToolsText;
 use crate::ui::dialog::use_dialog;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::prose::prose;
-use crate::ui::tools_text::ToolsText;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {

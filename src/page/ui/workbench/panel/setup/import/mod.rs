@@ -15,9 +15,9 @@ use yew::prelude::*;
 use super::field::Field;
 use crate::i18n::import::ImportText;
 use crate::i18n::Locale;
+use crate::state::job::text::ToolsText;
 use crate::ui::dialog::use_dialog;
 use crate::ui::icon::{icon, sized, Icon};
-use crate::ui::tools_text::ToolsText;
 use crate::ui::workbench::panel::prose;
 
 /// The user's input.
