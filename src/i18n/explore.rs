@@ -89,11 +89,11 @@ impl ExploreText {
 
     /// Explains why the violation happens.
     pub fn why(self, cause: &DistinctCause) -> String {
-        let (issue, world) = cause.issue();
+        let (finding, world) = cause.finding();
         let speaker = Speaker { world, locale: self.0 };
-        issue.map_or_else(
+        finding.map_or_else(
             || speaker.cause(&lockstep_analysis::diagnose::Cause::Unknown),
-            |issue| speaker.finding_cause(issue),
+            |finding| speaker.finding_cause(finding),
         )
     }
 

@@ -54,31 +54,31 @@ fn plan_json(diagnosis: &Diagnosis, session: &Session, scenario: &Scenario) -> V
     })
 }
 
-fn finding_json(issue: &Finding, until_ms: Ms, session: &Session, scenario: &Scenario) -> Value {
+fn finding_json(finding: &Finding, until_ms: Ms, session: &Session, scenario: &Scenario) -> Value {
     let speaker = english(session.world());
     let quoted = |index| scenario.program.quote(&scenario.source, index);
     let describe = |changes: &[Change]| -> Value {
         changes.iter().map(|change| speaker.fix_of(change, session, until_ms, &quoted)).collect()
     };
-    let symptom = issue.category.map_or_else(|| heading_code(issue), symptom_code);
+    let symptom = finding.category.map_or_else(|| heading_code(finding), symptom_code);
     json!({
-        "code": issue.code(),
+        "code": finding.code(),
         "symptom": symptom,
-        "title": speaker.finding_title(issue),
-        "text": speaker.finding_cause(issue),
-        "consumer": issue.bad_consumer.map(|one| speaker.client(one.client())),
-        "evidence": facts(issue.evidence.iter().copied(), session, &scenario.program),
-        "advice": issue.advice.as_ref().map(|missing| speaker.missing(missing)),
-        "fixes": describe(&issue.fixes),
-        "remedies": remedies_json(issue, until_ms, session, scenario),
-        "checks": describe(&issue.checks),
-        "still_out_of_order": issue.still_out_of_order.map(|pair| pair.map(|msg| speaker.msg(msg))),
+        "title": speaker.finding_title(finding),
+        "text": speaker.finding_cause(finding),
+        "consumer": finding.bad_consumer.map(|one| speaker.client(one.client())),
+        "evidence": facts(finding.evidence.iter().copied(), session, &scenario.program),
+        "advice": finding.advice.as_ref().map(|missing| speaker.missing(missing)),
+        "fixes": describe(&finding.fixes),
+        "remedies": remedies_json(finding, until_ms, session, scenario),
+        "checks": describe(&finding.checks),
+        "still_out_of_order": finding.still_out_of_order.map(|pair| pair.map(|msg| speaker.msg(msg))),
     })
 }
 
-/// Serializes the remedies of an issue of the run up to `until_ms`.
+/// Serializes the remedies of a finding of the run up to `until_ms`.
 pub(super) fn remedies_json(
-    issue: &Finding,
+    finding: &Finding,
     until_ms: Ms,
     session: &Session,
     scenario: &Scenario,
@@ -86,7 +86,7 @@ pub(super) fn remedies_json(
     let speaker = english(session.world());
     let quoted = |index| scenario.program.quote(&scenario.source, index);
     let remedy_json = |remedy: &Remedy| {
-        let text = speaker.remedy(issue, remedy);
+        let text = speaker.remedy(finding, remedy);
         json!({
             "code": remedy.kind.code(),
             "text": text.setting,
@@ -99,7 +99,7 @@ pub(super) fn remedies_json(
             "recommended": remedy.is_recommended,
         })
     };
-    issue.remedies.iter().map(remedy_json).collect()
+    finding.remedies.iter().map(remedy_json).collect()
 }
 
 fn effects_json(effects: &[RemedyEffect]) -> Value {

@@ -50,7 +50,7 @@ fn explanation_json(
         })
     });
     let remedies = match finding_for(session, run, explanation) {
-        Some(issue) => remedies_json(&issue, program.until_ms, session, scenario),
+        Some(finding) => remedies_json(&finding, program.until_ms, session, scenario),
         None => json!([]),
     };
     json!({

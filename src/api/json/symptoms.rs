@@ -23,14 +23,15 @@ pub(crate) fn symptoms_json(diagnosis: &Diagnosis, world: &World) -> Value {
             "finding": finding,
         })
     };
-    let issues = diagnosis.findings.iter().enumerate();
-    let all = issues.flat_map(|(index, issue)| issue.symptoms.iter().map(move |one| (index, one)));
+    let findings = diagnosis.findings.iter().enumerate();
+    let all =
+        findings.flat_map(|(index, finding)| finding.symptoms.iter().map(move |one| (index, one)));
     all.map(|(finding, one)| symptom_json(finding, one)).collect()
 }
 
-/// Returns the `symptom` field of a finding whose cause is not a `Cause`.
-pub(crate) fn heading_code(issue: &Finding) -> &'static str {
-    match issue.cause {
+/// Returns the `symptom` field of a finding without a category.
+pub(crate) fn heading_code(finding: &Finding) -> &'static str {
+    match finding.cause {
         Cause::CommittedAfterRollback { .. } => return "redelivered",
         Cause::TransactionMismatch { .. } => return "transaction-mismatch",
         Cause::KeepsFailing { .. } => return "redelivered",
@@ -40,7 +41,7 @@ pub(crate) fn heading_code(issue: &Finding) -> &'static str {
         | Cause::NotReplicated { .. } => return "send-rejected",
         _ => {}
     }
-    match issue.symptoms.first().map(|one| one.kind) {
+    match finding.symptoms.first().map(|one| one.kind) {
         Some(SymptomKind::Reordered) => "out-of-order",
         Some(SymptomKind::Duplicated | SymptomKind::Redelivered) => "redelivered",
         Some(SymptomKind::Lost | SymptomKind::NeverDelivered | SymptomKind::DeadLettered) => {

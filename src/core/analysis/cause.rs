@@ -10,7 +10,7 @@ use crate::limits::RejectedPolls;
 use crate::problem::{Above, Held, RootCause};
 use crate::status::{FailoverObstacle, Reason, Undone};
 
-/// The cause of a symptom. Of the symptoms with one kind of cause, an issue describes one.
+/// The cause of a symptom. Of the symptoms with one kind of cause, a finding describes one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 #[rustfmt::skip]

@@ -141,7 +141,7 @@ impl Speaker<'_> {
         lines
     }
 
-    /// Formats the remedies of the subject's issue, or of the cause of its wait.
+    /// Formats the remedies of the subject's finding, or of the cause of its wait.
     fn suggestions(
         &self,
         session: &Session,
@@ -150,7 +150,7 @@ impl Speaker<'_> {
         quoted: Quoted<'_>,
         until_ms: Ms,
     ) -> Vec<String> {
-        let Some(issue) = finding_for(session, run, explanation) else { return Vec::new() };
+        let Some(finding) = finding_for(session, run, explanation) else { return Vec::new() };
         let describe = |change: &Change| {
             if run.world.now_ms() < until_ms {
                 self.change_of(change, session.journal(), quoted)
@@ -158,7 +158,7 @@ impl Speaker<'_> {
                 self.fix_of(change, session, until_ms, quoted)
             }
         };
-        let remedies = self.remedies_lines(&issue, &mut Vec::new(), &describe);
+        let remedies = self.remedies_lines(&finding, &mut Vec::new(), &describe);
 
         let page = PageText(self.locale);
         let mut lines = Vec::new();

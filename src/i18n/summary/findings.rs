@@ -107,13 +107,14 @@ impl Reporter<'_> {
 
     pub(super) fn findings(&self, diagnosis: &Diagnosis) -> Vec<FindingReport> {
         let mut shown: Vec<&Remedy> = diagnosis.plan.steps.iter().collect();
-        diagnosis.findings.iter().map(|issue| self.finding(issue, &mut shown)).collect()
+        diagnosis.findings.iter().map(|finding| self.finding(finding, &mut shown)).collect()
     }
 
-    /// Describes an issue, and adds its remedies to those that the report has `shown`.
-    fn finding<'r>(&self, issue: &'r Finding, shown: &mut Vec<&'r Remedy>) -> FindingReport {
+    /// Describes a finding, and adds its remedies to those that the report has `shown`.
+    fn finding<'r>(&self, finding: &'r Finding, shown: &mut Vec<&'r Remedy>) -> FindingReport {
         let (session, speaker) = (self.session, self.speaker());
-        let facts = issue.evidence.iter().filter_map(|index| session.facts().get(*index as usize));
+        let facts =
+            finding.evidence.iter().filter_map(|index| session.facts().get(*index as usize));
         let evidence: Vec<Moment> = facts
             .map(|record| Moment {
                 at_ms: record.at_ms,
@@ -121,36 +122,36 @@ impl Reporter<'_> {
                 text: speaker.recorded(session, record),
             })
             .collect();
-        let example_ms = issue.example.as_ref().map(|example| example.at_ms);
+        let example_ms = finding.example.as_ref().map(|example| example.at_ms);
         let quoted = |index| self.program.quote(self.source, index);
         let remedy = |remedy| {
             let is_repeated = shown.iter().any(|known| is_same_change(known, remedy));
             shown.push(remedy);
-            self.remedy(issue, remedy, is_repeated)
+            self.remedy(finding, remedy, is_repeated)
         };
 
         let mut example: Vec<String> =
-            issue.example.iter().map(|one| speaker.example(one)).collect();
-        example.push(speaker.first_cause(issue));
-        let mut checks = speaker.finding_checks(issue, session.journal(), &quoted);
-        checks.extend(issue.second_cause.map(|second| speaker.second_cause(second)));
+            finding.example.iter().map(|one| speaker.example(one)).collect();
+        example.push(speaker.first_cause(finding));
+        let mut checks = speaker.finding_checks(finding, session.journal(), &quoted);
+        checks.extend(finding.second_cause.map(|second| speaker.second_cause(second)));
 
         FindingReport {
-            title: speaker.finding_title(issue).to_owned(),
-            total: speaker.finding_total(issue),
+            title: speaker.finding_title(finding).to_owned(),
+            total: speaker.finding_total(finding),
             example: example.join(self.locale.pick(" ", "")),
             at_ms: example_ms.or(evidence.last().map(|moment| moment.at_ms)),
-            group: issue.symptoms.first().and_then(|symptom| Some(symptom.group?.index())),
+            group: finding.symptoms.first().and_then(|symptom| Some(symptom.group?.index())),
             evidence,
             checks,
-            remedies: issue.remedies.iter().map(remedy).collect(),
-            no_remedy: speaker.no_remedy(issue),
+            remedies: finding.remedies.iter().map(remedy).collect(),
+            no_remedy: speaker.no_remedy(finding),
         }
     }
 
-    fn remedy(&self, issue: &Finding, remedy: &Remedy, is_repeated: bool) -> RemedyReport {
+    fn remedy(&self, finding: &Finding, remedy: &Remedy, is_repeated: bool) -> RemedyReport {
         let mut report =
-            RemedyReport::new(self.speaker().remedy(issue, remedy), remedy.is_recommended);
+            RemedyReport::new(self.speaker().remedy(finding, remedy), remedy.is_recommended);
         report.is_trade_off = is_only_trade_off(remedy);
         let change = remedy.change.as_ref();
         report.source =

@@ -157,7 +157,7 @@ pub(super) fn findings(result: &Import) -> Vec<&'static str> {
     let session = play(&program);
     let diagnosis =
         Diagnosis::without_fixes(&session, &FactIndex::of(session.facts()), program.until_ms);
-    diagnosis.findings.iter().map(|issue| issue.code()).collect()
+    diagnosis.findings.iter().map(|finding| finding.code()).collect()
 }
 
 #[test]

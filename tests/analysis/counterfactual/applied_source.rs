@@ -28,7 +28,7 @@ fn every_fix_of_a_lesson_can_be_applied_to_its_source() {
     support::each("www/lessons", 30, |name, text| {
         let program = load(text).unwrap();
         let (session, until_ms) = (play(&program), program.until_ms);
-        let issues = Diagnosis::of(&session, &FactIndex::of(session.facts()), until_ms).findings;
+        let findings = Diagnosis::of(&session, &FactIndex::of(session.facts()), until_ms).findings;
         let fault = |change: &Change| {
             let Some(source) = source_with_change(text, change, until_ms) else {
                 return Some(format!("{name}: no source for {change:?}"));
@@ -51,7 +51,7 @@ fn every_fix_of_a_lesson_can_be_applied_to_its_source() {
             (deliveries(&play(&fixed)) != deliveries(&branch))
                 .then(|| format!("{name}: another run from\n{source}"))
         };
-        issues.iter().flat_map(|issue| &issue.fixes).filter_map(fault).collect()
+        findings.iter().flat_map(|finding| &finding.fixes).filter_map(fault).collect()
     });
     assert!(applied >= 30, "{applied}");
 }

@@ -74,10 +74,10 @@ fn fixes_for_a_failing_message_do_not_contradict_each_other() {
         }
 
         // The cost of a limit is reported, but removing it again is not suggested.
-        let issues = scenario.diagnosis().findings.iter();
-        for remedy in issues
-            .filter(|issue| issue.code() == "poison-message")
-            .flat_map(|issue| &issue.remedies)
+        let findings = scenario.diagnosis().findings.iter();
+        for remedy in findings
+            .filter(|finding| finding.code() == "poison-message")
+            .flat_map(|finding| &finding.remedies)
         {
             let Some(change) = remedy.change.as_ref().filter(|change| limits(change)) else {
                 continue;

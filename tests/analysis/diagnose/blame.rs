@@ -9,11 +9,11 @@ use super::reported_cases::{case, diagnosed};
 #[test]
 fn a_duplicate_that_remains_without_an_outage_is_not_blamed_on_it() {
     let (diagnosis, report) = diagnosed(&case("proxy-blamed"));
-    let issue = diagnosis
+    let finding = diagnosis
         .findings
         .iter()
-        .find(|issue| issue.symptoms.iter().any(|one| one.kind == SymptomKind::Duplicated));
-    assert_eq!(issue.unwrap().code(), "invisible-time-not-renewed", "{report}");
+        .find(|finding| finding.symptoms.iter().any(|one| one.kind == SymptomKind::Duplicated));
+    assert_eq!(finding.unwrap().code(), "invisible-time-not-renewed", "{report}");
 
     // The outage would repeat the message only in a release that renews its invisible time.
     let mut first_causes = report.lines().filter_map(|line| line.split("second cause").next());
@@ -54,7 +54,7 @@ fn one_bad_consumer_is_named_and_repaired() {
 fn a_poison_message_is_not_blamed_on_the_consumer_that_has_it() {
     let text = case("poison-deploy") + "at 1s every message takes 100ms at c1\n";
     let (diagnosis, report) = diagnosed(&text);
-    let poison = diagnosis.findings.iter().find(|issue| issue.code() == "poison-message");
+    let poison = diagnosis.findings.iter().find(|finding| finding.code() == "poison-message");
     assert_eq!(poison.expect(&report).bad_consumer, None, "{report}");
 }
 
@@ -64,8 +64,8 @@ fn an_example_and_its_cause_are_about_the_same_message_group() {
     let session = play(&load(&text).unwrap());
     let mut compared = 0;
 
-    for issue in diagnosed(&text).0.findings {
-        if let (Cause::Broken { series, .. }, Some(one)) = (issue.cause, issue.example) {
+    for finding in diagnosed(&text).0.findings {
+        if let (Cause::Broken { series, .. }, Some(one)) = (finding.cause, finding.example) {
             assert_eq!(session.world().shared.message(one.example).series, series);
             compared += 1;
         }

@@ -119,7 +119,7 @@ fn a_hang_is_no_lack_of_threads() {
     let (diagnosis, report) = diagnosed(&case("hang-fills-batches"));
     assert!(!report.contains("The bottleneck is the threads"), "{report}");
 
-    let mut remedies = diagnosis.findings.iter().flat_map(|issue| &issue.remedies);
+    let mut remedies = diagnosis.findings.iter().flat_map(|finding| &finding.remedies);
     assert!(remedies.any(|remedy| remedy.kind == InvisibleDuration), "{report}");
 }
 

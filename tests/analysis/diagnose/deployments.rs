@@ -2,7 +2,7 @@
 
 use lockstep_analysis::diagnose::SymptomKind::{Duplicated, Lost, NeverDelivered, Stalled};
 
-use super::measured_symptoms::{assert_only_issue, fixed_sources, issues, summary};
+use super::measured_symptoms::{assert_only_finding, findings, fixed_sources, summary};
 
 const SAME_ID: &str = include_str!("../../../www/lessons/09-8-same-client-id.scn");
 const MIXED: &str = include_str!("../../../www/lessons/09-9-mixed-strategies.scn");
@@ -11,7 +11,7 @@ const BROADCASTING: &str = include_str!("../../../www/lessons/03-9-broadcasting.
 #[test]
 fn members_that_disagree_cause_both_the_duplicate_and_the_stall() {
     for (text, code) in [(SAME_ID, "same-client-id"), (MIXED, "mixed-allocation-strategies")] {
-        let found = issues(text);
+        let found = findings(text);
         assert_eq!(found.len(), 1, "{found:#?}");
         assert_eq!(
             summary(&found),
@@ -22,13 +22,13 @@ fn members_that_disagree_cause_both_the_duplicate_and_the_stall() {
             ]
         );
         let [fixed] = &fixed_sources(text, &found[0])[..] else { panic!("{found:#?}") };
-        assert_eq!(issues(fixed), []);
+        assert_eq!(findings(fixed), []);
     }
 }
 
 #[test]
 fn broadcasting_consumer_without_its_offset_file_misses_messages() {
-    assert_only_issue(BROADCASTING, ("no-offset-file", NeverDelivered, 1), &["stable-client-id"]);
+    assert_only_finding(BROADCASTING, ("no-offset-file", NeverDelivered, 1), &["stable-client-id"]);
 }
 
 #[test]
@@ -43,9 +43,9 @@ consumer c2 in G
 at 5s p1 sends A1 A2
 run until 2m
 ";
-    assert_eq!(issues(text), []);
+    assert_eq!(findings(text), []);
     let failing = format!("{text}at 1s A1 fails once, at c2\n");
-    assert_only_issue(
+    assert_only_finding(
         &failing,
         ("broadcast-not-retried", Lost, 1),
         &["listener-retries", "orderly-listener"],
@@ -64,9 +64,9 @@ run until 3m
 
 #[test]
 fn healthy_broadcasting_consumer_does_not_hide_a_stuck_one() {
-    assert_eq!(issues(TWO_ORDERLY), []);
+    assert_eq!(findings(TWO_ORDERLY), []);
     for fault in ["at 1s A2 takes 1h, at c2", "at 2s cut c2 from broker", "at 2s c2 hangs"] {
-        let found = summary(&issues(&format!("{TWO_ORDERLY}{fault}\n")));
+        let found = summary(&findings(&format!("{TWO_ORDERLY}{fault}\n")));
         assert!(found.contains(&("broadcast-consumer-stuck", Stalled, 1)), "{fault}: {found:?}");
     }
 }

@@ -91,10 +91,10 @@ const UNHEALTHY: &[(&str, &[&str])] = &[
 ];
 
 /// Names a cause by its `Cause` or root cause, or else by its code.
-fn cause(issue: &Finding) -> String {
-    match issue.category {
-        Some(_) => word(&issue.cause),
-        None => issue.code().to_owned(),
+fn cause(finding: &Finding) -> String {
+    match finding.category {
+        Some(_) => word(&finding.cause),
+        None => finding.code().to_owned(),
     }
 }
 

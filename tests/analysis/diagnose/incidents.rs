@@ -26,7 +26,7 @@ fn each_answer_starts_with_the_expected_remedy() {
         let (name, expected) = line.split_once(' ').unwrap();
         let (diagnosis, report) = diagnosed(&incident(name));
 
-        let first = diagnosis.findings.first().and_then(|issue| issue.remedies.first());
+        let first = diagnosis.findings.first().and_then(|finding| finding.remedies.first());
         assert_eq!(first.map_or("none", |remedy| remedy.kind.code()), expected, "{report}");
 
         let first_line = |text: &str, heading| {

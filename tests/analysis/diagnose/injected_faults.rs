@@ -42,34 +42,34 @@ pub(super) fn without_fixes(text: &str) -> Diagnosis {
     Diagnosis::without_fixes(&session, &FactIndex::of(session.facts()), program.until_ms)
 }
 
-/// Whether an issue names the fault: in its cause or, for a mechanism that many faults set off, in
+/// Whether a finding names the fault: in its cause or, for a mechanism that many faults set off, in
 /// the check that removes the fault.
-fn names(fault: &Fault, issue: &Finding) -> bool {
+fn names(fault: &Fault, finding: &Finding) -> bool {
     let is_mechanism = matches!(
-        issue.cause,
+        finding.cause,
         Cause::QueueReassigned { .. }
             | Cause::Status { .. }
             | Cause::AckMissed { .. }
             | Cause::FallsBehind { .. }
             | Cause::Held { by: Held::Lost { .. }, .. }
-    ) || issue.code() == "two-owners";
-    let cause = format!("{:?}", issue.cause);
+    ) || finding.code() == "two-owners";
+    let cause = format!("{:?}", finding.cause);
     fault.causes.iter().any(|name| cause.contains(&format!("{name} ")))
-        || is_mechanism && matches!(issue.checks[..], [Change::Without(_)])
+        || is_mechanism && matches!(finding.checks[..], [Change::Without(_)])
 }
 
-fn is_about_capacity(issue: &Finding) -> bool {
-    matches!(issue.cause, Cause::FallsBehind { .. } | Cause::ConsumersBusy { .. })
+fn is_about_capacity(finding: &Finding) -> bool {
+    matches!(finding.cause, Cause::FallsBehind { .. } | Cause::ConsumersBusy { .. })
 }
 
-/// Whether an issue is a true consequence of the fault. It may only accompany one that names it.
-fn is_consequence(fault: &Fault, setup: &Setup, issue: &Finding) -> bool {
+/// Whether a finding is a true consequence of the fault. It may only accompany one that names it.
+fn is_consequence(fault: &Fault, setup: &Setup, finding: &Finding) -> bool {
     match fault.name {
-        "kill" | "host failure" => setup.needs_every_consumer() && is_about_capacity(issue),
-        "partition" => matches!(issue.cause, Cause::Held { by: Held::Lost { .. }, .. }),
+        "kill" | "host failure" => setup.needs_every_consumer() && is_about_capacity(finding),
+        "partition" => matches!(finding.cause, Cause::Held { by: Held::Lost { .. }, .. }),
         // Without renewal, the retries outlast the invisible time of the whole batch.
         "poison message" if setup.client == Client::Push && setup.model == "5.3" => {
-            let cause = format!("{:?}", issue.cause);
+            let cause = format!("{:?}", finding.cause);
             cause.contains("NotRenewed ") || cause.contains("doing: BackOff ")
         }
         _ => false,
@@ -80,7 +80,7 @@ fn is_consequence(fault: &Fault, setup: &Setup, issue: &Finding) -> bool {
 fn check_fixes(text: &str, diagnosis: &Diagnosis) -> usize {
     consistency::check(text, diagnosis);
 
-    let remedies = diagnosis.findings.iter().flat_map(|issue| &issue.remedies);
+    let remedies = diagnosis.findings.iter().flat_map(|finding| &finding.remedies);
     let replayed = remedies.filter_map(|remedy| Some((remedy, remedy.change.as_ref()?)));
     let check = |(remedy, change): (&Remedy, &Change)| {
         let source = source_with_change(text, change, diagnosis.summary.until_ms);
@@ -147,24 +147,26 @@ fn diagnosis_names_the_injected_fault() {
             fixes += check_fixes(&text, &diagnosis);
 
             // The traffic that shows a resize overloads its queue even without the resize.
-            let mut issues: Vec<&Finding> = diagnosis.findings.iter().collect();
-            issues.retain(|issue| fault.name != "resize" || !is_about_capacity(issue));
-            if issues.is_empty() {
+            let mut findings: Vec<&Finding> = diagnosis.findings.iter().collect();
+            findings.retain(|finding| fault.name != "resize" || !is_about_capacity(finding));
+            if findings.is_empty() {
                 continue;
             }
 
-            let is_named = issues.iter().any(|issue| names(fault, issue));
-            issues.retain(|issue| !names(fault, issue));
+            let is_named = findings.iter().any(|finding| names(fault, finding));
+            findings.retain(|finding| !names(fault, finding));
             if is_named {
-                issues.retain(|issue| !is_consequence(fault, &setup, issue));
+                findings.retain(|finding| !is_consequence(fault, &setup, finding));
             }
             with_symptoms += 1;
-            named += usize::from(issues.is_empty());
+            named += usize::from(findings.is_empty());
 
-            let guesses = issues
+            let guesses = findings
                 .iter()
-                .filter(|issue| !matches!(issue.cause, Cause::Unknown | Cause::InjectedFault));
-            wrong.extend(guesses.map(|issue| format!("{}: {:?}\n{text}", fault.name, issue.cause)));
+                .filter(|finding| !matches!(finding.cause, Cause::Unknown | Cause::InjectedFault));
+            wrong.extend(
+                guesses.map(|finding| format!("{}: {:?}\n{text}", fault.name, finding.cause)),
+            );
         }
         wrong.extend((with_symptoms == before).then(|| format!("{} has no symptom", fault.name)));
     }

@@ -16,37 +16,37 @@ fn diagnosis_of(session: &Session, until_ms: i64) -> Diagnosis {
     Diagnosis::of(session, &FactIndex::of(session.facts()), until_ms)
 }
 
-pub(super) fn issues(text: &str) -> Vec<Finding> {
+pub(super) fn findings(text: &str) -> Vec<Finding> {
     let program = load(text).unwrap();
     diagnosis_of(&play(&program), program.until_ms).findings
 }
 
 /// The cause, kind and message count of each symptom.
-pub(super) fn summary(issues: &[Finding]) -> Vec<(&'static str, SymptomKind, usize)> {
-    let rows = issues.iter().flat_map(|issue| {
-        let code = issue.code();
-        issue.symptoms.iter().map(move |one| (code, one.kind, one.messages.len()))
+pub(super) fn summary(findings: &[Finding]) -> Vec<(&'static str, SymptomKind, usize)> {
+    let rows = findings.iter().flat_map(|finding| {
+        let code = finding.code();
+        finding.symptoms.iter().map(move |one| (code, one.kind, one.messages.len()))
     });
     rows.collect()
 }
 
-/// Returns the source with each change applied that removes an issue: its fixes, then its checks.
-pub(super) fn fixed_sources(text: &str, issue: &Finding) -> Vec<String> {
+/// Returns the source with each change applied that removes a finding: its fixes, then its checks.
+pub(super) fn fixed_sources(text: &str, finding: &Finding) -> Vec<String> {
     let until_ms = load(text).unwrap().until_ms;
-    let fixes = issue.remedies.iter().filter(|remedy| remedy.is_complete);
-    let changes = fixes.filter_map(|remedy| remedy.change.as_ref()).chain(&issue.checks);
+    let fixes = finding.remedies.iter().filter(|remedy| remedy.is_complete);
+    let changes = fixes.filter_map(|remedy| remedy.change.as_ref()).chain(&finding.checks);
     changes.map(|change| source_with_change(text, change, until_ms).unwrap()).collect()
 }
 
-/// Asserts that a run has exactly this issue, and none after each of its changes. `changes` has the
+/// Asserts that a run has exactly this finding, and none after each of its changes. `changes` has the
 /// codes of the remedies, and "check" for each check.
 #[track_caller]
-pub(super) fn assert_only_issue(
+pub(super) fn assert_only_finding(
     text: &str,
     expected: (&str, SymptomKind, usize),
     changes: &[&str],
 ) -> Finding {
-    let mut found = issues(text);
+    let mut found = findings(text);
     assert_eq!((found.len(), summary(&found)), (1, vec![expected]), "{found:#?}");
     let remedies = found[0].remedies.iter().map(|remedy| remedy.kind.code());
     let codes: Vec<&str> = remedies.chain(found[0].checks.iter().map(|_| "check")).collect();
@@ -54,7 +54,7 @@ pub(super) fn assert_only_issue(
     let sources = fixed_sources(text, &found[0]);
     assert_eq!(sources.len(), changes.len(), "{found:#?}");
     for source in sources {
-        assert_eq!(issues(&source), [], "{source}");
+        assert_eq!(findings(&source), [], "{source}");
     }
     found.remove(0)
 }
@@ -81,12 +81,12 @@ fn silent(name: &str) -> String {
 #[test]
 fn shutdown_that_does_not_wait_duplicates_running_calls() {
     let text = silent("duplicates");
-    let issue = assert_only_issue(
+    let finding = assert_only_finding(
         &text,
         ("shutdown-did-not-wait", SymptomKind::Duplicated, 10),
         &["await-termination", "idempotence"],
     );
-    assert!(matches!(issue.cause, Cause::ShutdownDidNotWait { await_ms: 0, .. }));
+    assert!(matches!(finding.cause, Cause::ShutdownDidNotWait { await_ms: 0, .. }));
     assert_mentions(&explained(&text, 60_000, "A1"), "awaitTerminationMillisWhenShutdown");
 }
 
@@ -104,22 +104,22 @@ at 66s c2 stops
 at 70s c2 starts
 run until 4m
 ";
-    let found = issues(text);
+    let found = findings(text);
     let restarts = found.iter().filter(|one| matches!(one.cause, Cause::ShutdownDidNotWait { .. }));
-    let duplicates = restarts.map(|issue| (issue.symptoms[0].kind, issue.symptoms[0].total));
+    let duplicates = restarts.map(|finding| (finding.symptoms[0].kind, finding.symptoms[0].total));
     assert_eq!(duplicates.collect::<Vec<_>>(), [(SymptomKind::Duplicated, 2)], "{found:#?}");
 }
 
 #[test]
 fn delay_that_a_4x_broker_ignores_is_early() {
     let text = silent("delay-ignored");
-    let issue = assert_only_issue(
+    let finding = assert_only_finding(
         &text,
         ("delay-ignored", SymptomKind::Early, 1),
         &["delay-levels", "upgrade"],
     );
-    assert_eq!(issue.symptoms[0].duration_ms, Some(60_000));
-    assert_mentions(&fixed_sources(&text, &issue)[0], "A1, delay level 5");
+    assert_eq!(finding.symptoms[0].duration_ms, Some(60_000));
+    assert_mentions(&fixed_sources(&text, &finding)[0], "A1, delay level 5");
     assert_mentions(&explained(&text, 60_000, "A1"), "HookUtils.transformTimerMessage");
 
     let session = play(&load(&text).unwrap());
@@ -131,8 +131,8 @@ fn delay_that_a_4x_broker_ignores_is_early() {
 #[test]
 fn lost_unlock_stalls_the_next_owner() {
     let text = silent("lost-unlock");
-    let issue = assert_only_issue(&text, ("unlock-lost", SymptomKind::Stalled, 1), &["check"]);
-    assert_eq!(issue.symptoms[0].duration_ms, Some(55_500));
+    let finding = assert_only_finding(&text, ("unlock-lost", SymptomKind::Stalled, 1), &["check"]);
+    assert_eq!(finding.symptoms[0].duration_ms, Some(55_500));
     assert!(has_cause(&at(&text, 50_000, "A1"), |f| matches!(f, Fact::PacketLost { .. })));
     assert_mentions(&explained(&text, 50_000, "A1"), "unlock request was dropped");
 }
@@ -140,12 +140,12 @@ fn lost_unlock_stalls_the_next_owner() {
 #[test]
 fn hung_call_holds_back_the_consumer_offset() {
     let text = silent("hung-call");
-    let issue = assert_only_issue(
+    let finding = assert_only_finding(
         &text,
         ("call-holds-offset", SymptomKind::Stalled, 1),
         &["bounded-calls"],
     );
-    assert!(issue.symptoms[0].is_ongoing);
+    assert!(finding.symptoms[0].is_ongoing);
     let explanation = explained(&text, 600_000, "q0");
     assert_mentions(&explanation, "q0 is blocked by A2");
     assert_mentions(&explanation, "ProcessQueue.removeMessage");
@@ -161,7 +161,7 @@ consumer c1 in G
 at 5s p1 sends A1 A2
 run until 38m
 ";
-    assert_only_issue(text, ("call-blocks-queue", SymptomKind::Stalled, 1), &["bounded-calls"]);
+    assert_only_finding(text, ("call-blocks-queue", SymptomKind::Stalled, 1), &["bounded-calls"]);
     assert_mentions(&explained(text, 38 * 60_000, "q0"), "q0 is blocked by A1");
 }
 
@@ -179,17 +179,17 @@ at 5s classic sends A3 delay 7d
 run until 30s
 ";
     const DAY_MS: i64 = 86_400_000;
-    let found = issues(text);
+    let found = findings(text);
     let limits = [
         Cause::DelayAboveLimit { by_proxy: true, limit_ms: DAY_MS },
         Cause::DelayAboveLimit { by_proxy: false, limit_ms: 3 * DAY_MS },
     ];
     assert_eq!(found.len(), 2, "{found:#?}");
     for limit in limits {
-        let issue = found.iter().find(|issue| issue.cause == limit).unwrap();
-        assert_eq!(issue.fixes.len(), 2, "{issue:#?}");
-        for source in fixed_sources(text, issue) {
-            assert!(issues(&source).iter().all(|left| left.cause != limit), "{source}");
+        let finding = found.iter().find(|finding| finding.cause == limit).unwrap();
+        assert_eq!(finding.fixes.len(), 2, "{finding:#?}");
+        for source in fixed_sources(text, finding) {
+            assert!(findings(&source).iter().all(|left| left.cause != limit), "{source}");
         }
     }
     for (message, limit) in [("A1", "maxDelayTimeMills in"), ("A3", "timerMaxDelaySec in")] {
@@ -217,12 +217,12 @@ run until 60s
         ("skipped-by-reset", SymptomKind::Lost, 1),
         ("skipped-by-reset", SymptomKind::NeverDelivered, 2),
     ];
-    assert_eq!(summary(&issues(text)), skipped);
+    assert_eq!(summary(&findings(text)), skipped);
     let unacknowledged = text.replace("at 12s c1 acks A4 A5\n", "");
     let program = load(&unacknowledged).unwrap();
     let session = play(&program);
-    for issue in diagnosis_of(&session, program.until_ms).findings {
-        if let Cause::NeverAcknowledged { msg, .. } = issue.cause {
+    for finding in diagnosis_of(&session, program.until_ms).findings {
+        if let Cause::NeverAcknowledged { msg, .. } = finding.cause {
             assert_eq!(session.world().shared.label(msg).to_string(), "A4");
         }
     }
@@ -243,7 +243,7 @@ run until 150s
 
 #[test]
 fn call_that_outlives_an_unrenewed_invisible_time_is_duplicated() {
-    let found = issues(NO_RENEWAL);
+    let found = findings(NO_RENEWAL);
     let code = "invisible-time-not-renewed";
     // The first stall is the call itself, which a renewal would not shorten.
     let expected = [
@@ -254,7 +254,7 @@ fn call_that_outlives_an_unrenewed_invisible_time_is_duplicated() {
     assert_eq!((found.len(), summary(&found)), (2, expected.into()), "{found:#?}");
     let shorter = fixed_sources(NO_RENEWAL, &found[0]).pop().unwrap();
     assert_mentions(&shorter, "A1 takes 1s");
-    assert_eq!(issues(&shorter), []);
+    assert_eq!(findings(&shorter), []);
 }
 
 /// One classic consumer of an ordered group and three messages, followed by `actions`.
@@ -274,14 +274,14 @@ run until 5m
 #[test]
 fn duplicates_are_traced_to_a_reset_or_a_crash() {
     let rewound = orderly("at 40s reset G to time 0");
-    assert_only_issue(
+    assert_only_finding(
         &rewound,
         ("offset-rewound", SymptomKind::Duplicated, 3),
         &["idempotence", "check"],
     );
     // Each pull commits the messages that were finished before it, which leaves A3.
     let crashed = orderly("at 32s c1 crashes\nat 2m c1 starts");
-    assert_only_issue(
+    assert_only_finding(
         &crashed,
         ("consumer-crashed", SymptomKind::Duplicated, 1),
         &["idempotence", "graceful-shutdown"],
@@ -299,7 +299,7 @@ at 5s lose next send-answer, noticed
 at 6s p1 sends A1
 run until 60s
 ";
-    assert_only_issue(
+    assert_only_finding(
         text,
         ("send-retried", SymptomKind::Duplicated, 1),
         &["idempotence", "check"],
@@ -317,13 +317,13 @@ at 5s p1 sends A1 delay 30s
 at 10s clock of broker 1m behind
 run until 3m
 ";
-    assert_only_issue(text, ("clock-skew", SymptomKind::Late, 1), &["check"]);
+    assert_only_finding(text, ("clock-skew", SymptomKind::Late, 1), &["check"]);
 }
 
 #[test]
 fn stall_without_a_rule_reports_the_status_during_the_stall() {
     let text = orderly("at 10s G pauses\nat 2m G resumes").replace("31s", "41s");
-    let found = issues(&text);
+    let found = findings(&text);
     assert_eq!(summary(&found), [("message-status", SymptomKind::Stalled, 1)]);
     let reason = lockstep_analysis::explain::Reason::Paused;
     assert!(matches!(found[0].cause, Cause::Status { reason: own, .. } if own == reason));
@@ -341,26 +341,26 @@ at 10s c2 reads nothing
 at 45s p1 sends A1 A2
 run until 60s
 ";
-    let found = issues(text);
-    let mut symptoms = found.iter().flat_map(|issue| &issue.symptoms);
+    let found = findings(text);
+    let mut symptoms = found.iter().flat_map(|finding| &finding.symptoms);
     assert!(symptoms.any(|one| one.kind == SymptomKind::Stalled && one.is_ongoing), "{found:#?}");
 }
 
 #[test]
 fn retries_and_planned_downtime_are_not_symptoms() {
     for actions in ["at 1s A2 fails twice", "at 20s c1 stops\nat 3m c1 starts"] {
-        assert_eq!(issues(&orderly(actions)), [], "{actions}");
+        assert_eq!(findings(&orderly(actions)), [], "{actions}");
     }
 }
 
 #[test]
-fn every_issue_of_the_corpus_has_a_cause_and_text_in_both_languages() {
+fn every_finding_of_the_corpus_has_a_cause_and_text_in_both_languages() {
     let faults = map_corpus(|scenario| {
         let session = scenario.session();
         let mut faults = Vec::new();
-        for issue in diagnosis_of(session, scenario.program.until_ms).findings {
+        for finding in diagnosis_of(session, scenario.program.until_ms).findings {
             let [english, chinese] = Locale::ALL
-                .map(|locale| Speaker { world: session.world(), locale }.finding_summary(&issue));
+                .map(|locale| Speaker { world: session.world(), locale }.finding_summary(&finding));
             let unknown =
                 Speaker { world: session.world(), locale: Locale::En }.cause(&Cause::Unknown);
             if english.iter().any(|line| line.contains(&unknown)) || english == chinese {
@@ -388,7 +388,7 @@ fn scenarios_of_the_corpus_are_traced_to_their_causes() {
     let checked = map_corpus(|scenario| {
         let (_, code) = EXPECTED.iter().find(|(name, _)| *name == scenario.name)?;
         let found = diagnosis_of(scenario.session(), scenario.program.until_ms).findings;
-        assert!(found.iter().any(|issue| issue.code() == *code), "{found:#?}");
+        assert!(found.iter().any(|finding| finding.code() == *code), "{found:#?}");
         Some(())
     });
     assert_eq!(checked.into_iter().flatten().count(), EXPECTED.len());
@@ -397,7 +397,7 @@ fn scenarios_of_the_corpus_are_traced_to_their_causes() {
 #[test]
 fn release_that_never_renews_is_fixed_by_a_newer_one_or_a_shorter_call() {
     let text = NO_RENEWAL.replace("set renewSchedulePeriodMillis 1h\n", "");
-    let found = issues(&text);
+    let found = findings(&text);
     let codes: Vec<_> = found.iter().map(Finding::code).collect();
     assert_eq!(codes, ["invisible-time-not-renewed", "call-blocks-queue"], "{found:#?}");
 
@@ -406,8 +406,8 @@ fn release_that_never_renews_is_fixed_by_a_newer_one_or_a_shorter_call() {
     };
     assert_mentions(longer, "defaultInvisibleTimeMills");
     assert_mentions(newer, "model 5.5.0");
-    assert!(summary(&issues(newer)).iter().all(|(_, kind, _)| *kind != SymptomKind::Duplicated));
-    assert_eq!(issues(shorter), []);
+    assert!(summary(&findings(newer)).iter().all(|(_, kind, _)| *kind != SymptomKind::Duplicated));
+    assert_eq!(findings(shorter), []);
 }
 
 #[test]
@@ -420,7 +420,7 @@ consumer c1 in G grpc push
 at 3s p1 sends A1 A2
 run until 60s
 ";
-    assert_only_issue(
+    assert_only_finding(
         text,
         ("no-attempts-allowed", SymptomKind::NeverDelivered, 2),
         &["retry-limit"],
@@ -438,7 +438,7 @@ at 0s clock of p1 40s behind
 at 1s p1 sends A1 delay 60s
 run until 2m
 ";
-    assert_only_issue(text, ("clock-skew", SymptomKind::Early, 1), &["check"]);
+    assert_only_finding(text, ("clock-skew", SymptomKind::Early, 1), &["check"]);
 }
 
 #[test]
@@ -462,7 +462,7 @@ fn a_repeat_that_an_idempotent_listener_ignores_is_no_duplicate() {
                 producer p1 selects by hash\nconsumer c1 in billing\nat 3s p1 sends A1\n\
                 at 4s c1 crashes\nat 5s c2 joins billing\n";
     let is_duplicated = |text: &str| {
-        summary(&issues(text)).iter().any(|(_, kind, _)| *kind == SymptomKind::Duplicated)
+        summary(&findings(text)).iter().any(|(_, kind, _)| *kind == SymptomKind::Duplicated)
     };
     assert!(is_duplicated(text));
     assert!(is_duplicated(&format!("{text}at 9s listener of billing is idempotent\n")));

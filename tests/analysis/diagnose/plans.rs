@@ -97,7 +97,8 @@ fn more_queues_also_undo_a_later_resize() {
     let text = case("hot-key").replace(", zipf 1.3", "").replace("40ms", "60ms")
         + "at 5s orders 4 queues\n";
     let (diagnosis, report) = diagnosed(&text);
-    let lag = diagnosis.findings.iter().find(|issue| issue.code() == "growing-lag").expect(&report);
+    let lag =
+        diagnosis.findings.iter().find(|finding| finding.code() == "growing-lag").expect(&report);
     assert!(kinds(lag).contains(&MoreQueues), "{report}");
 }
 
@@ -107,7 +108,7 @@ fn a_recovery_names_the_later_end_and_destroys_nothing() {
         consumer c in g\nat 3s p sends 200 messages over 8 groups, 20 a second\nat 20s broker stops\nrun until 2m\n";
     let (diagnosis, report) = diagnosed(text);
     assert!(report.contains("with `run until 3m30.001s`"), "{report}");
-    for change in diagnosis.findings.iter().flat_map(|issue| &issue.fixes) {
+    for change in diagnosis.findings.iter().flat_map(|finding| &finding.fixes) {
         assert!(source_with_change(text, change, 120_000).is_some(), "{change:?}");
     }
     // This master would return with an empty disk, and its slave would drop its copies.

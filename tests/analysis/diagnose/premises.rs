@@ -28,8 +28,8 @@ fn answer(source: &str) -> String {
     speaker.answer_with_order(&session, &diagnosis, &order).join("\n")
 }
 
-fn issue_with(diagnosis: &Diagnosis, kind: RemedyKind) -> Option<&Finding> {
-    diagnosis.findings.iter().find(|issue| issue.remedies.iter().any(|one| one.kind == kind))
+fn finding_with(diagnosis: &Diagnosis, kind: RemedyKind) -> Option<&Finding> {
+    diagnosis.findings.iter().find(|finding| finding.remedies.iter().any(|one| one.kind == kind))
 }
 
 /// Returns the two sources of a remedy's row.
@@ -51,16 +51,17 @@ fn each_remedy_is_offered_only_if_its_premise_holds() {
     let mut faults = Vec::new();
     for &kind in RemedyKind::ALL {
         let [offered, near_miss] = row(kind).map(|source| diagnosed(&source).0);
-        let Some(issue) = issue_with(&offered, kind) else {
+        let Some(finding) = finding_with(&offered, kind) else {
             faults.push(format!("{kind:?} is not offered"));
             continue;
         };
 
         let has_symptom = |kind| near_miss.symptoms().any(|one| one.kind == kind);
-        if !issue.symptoms.is_empty() && !issue.symptoms.iter().any(|one| has_symptom(one.kind)) {
+        if !finding.symptoms.is_empty() && !finding.symptoms.iter().any(|one| has_symptom(one.kind))
+        {
             faults.push(format!("the near miss of {kind:?} has other symptoms"));
         }
-        if issue_with(&near_miss, kind).is_some() {
+        if finding_with(&near_miss, kind).is_some() {
             faults.push(format!("{kind:?} is offered in its near miss"));
         }
     }

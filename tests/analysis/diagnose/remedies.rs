@@ -1,4 +1,4 @@
-//! Over the whole corpus: one issue per cause, totals that add up, and remedies with text.
+//! Over the whole corpus: one finding per cause, totals that add up, and remedies with text.
 
 use lockstep_analysis::counterfactual::source_with_change;
 use lockstep_analysis::diagnose::SymptomKind;
@@ -12,7 +12,7 @@ use super::reported_cases::{case, diagnosed};
 use crate::analysis::helpers::{fault, map_corpus};
 
 #[test]
-fn totals_of_the_issues_are_those_of_the_summary() {
+fn totals_of_the_findings_are_those_of_the_summary() {
     map_corpus(|scenario| {
         let diagnosis = scenario.diagnosis();
         let total = |kinds: &[SymptomKind]| -> u32 {
@@ -41,19 +41,19 @@ fn totals_of_the_issues_are_those_of_the_summary() {
 }
 
 #[test]
-fn every_issue_and_remedy_has_text_in_both_languages() {
+fn every_finding_and_remedy_has_text_in_both_languages() {
     let faults = map_corpus(|scenario| {
         let mut faults = Vec::new();
-        for (issue, locale) in scenario
+        for (finding, locale) in scenario
             .diagnosis()
             .findings
             .iter()
-            .flat_map(|issue| Locale::ALL.map(|locale| (issue, locale)))
+            .flat_map(|finding| Locale::ALL.map(|locale| (finding, locale)))
         {
             let speaker = Speaker { world: scenario.session().world(), locale };
-            assert_ne!(speaker.finding_title(issue), "", "{}", issue.code());
-            for remedy in &issue.remedies {
-                let text = speaker.remedy(issue, remedy);
+            assert_ne!(speaker.finding_title(finding), "", "{}", finding.code());
+            for remedy in &finding.remedies {
+                let text = speaker.remedy(finding, remedy);
                 assert_eq!(text.measured.is_some(), remedy.change.is_some());
                 let prose = [Some(text.setting), text.trade_off];
                 faults.extend(prose.iter().filter_map(|one| fault(locale, one.as_ref().unwrap())));

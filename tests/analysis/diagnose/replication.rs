@@ -5,7 +5,7 @@ use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 
-use super::measured_symptoms::{fixed_sources, issues};
+use super::measured_symptoms::{findings, fixed_sources};
 use crate::analysis::helpers::scenario;
 
 fn failover(name: &str) -> String {
@@ -13,20 +13,20 @@ fn failover(name: &str) -> String {
 }
 
 fn has(text: &str, code: &str) -> bool {
-    issues(text).iter().any(|issue| issue.code() == code)
+    findings(text).iter().any(|finding| finding.code() == code)
 }
 
 #[track_caller]
-fn issue(text: &str, code: &str) -> Finding {
-    let found = issues(text);
+fn finding(text: &str, code: &str) -> Finding {
+    let found = findings(text);
     let codes: Vec<_> = found.iter().map(Finding::code).collect();
-    found.into_iter().find(|issue| issue.code() == code).unwrap_or_else(|| panic!("{codes:?}"))
+    found.into_iter().find(|finding| finding.code() == code).unwrap_or_else(|| panic!("{codes:?}"))
 }
 
-/// Asserts that the first remedy of an issue adds a setting, and that the issue is then gone.
+/// Asserts that the first remedy of a finding adds a setting, and that the finding is then gone.
 #[track_caller]
 fn assert_fixed_by(text: &str, code: &str, setting: &str) {
-    let fixed = fixed_sources(text, &issue(text, code));
+    let fixed = fixed_sources(text, &finding(text, code));
     assert!(fixed.first().is_some_and(|fixed| fixed.contains(setting)), "{fixed:#?}");
     assert!(!has(&fixed[0], code), "{}", fixed[0]);
 }
@@ -41,7 +41,7 @@ fn outage_names_the_setting_that_keeps_the_slave_out() {
 #[test]
 fn release_without_an_acting_master_is_not_offered_one() {
     let text = scenario("www/lessons/11-1-master-dies.scn").replace(" 5.3\n", " 4.9\n");
-    let remedies = issue(&text, "no-failover").remedies;
+    let remedies = finding(&text, "no-failover").remedies;
     assert_eq!(Vec::from_iter(remedies.iter().map(|one| one.kind.code())), ["automatic-failover"]);
 }
 
@@ -82,7 +82,7 @@ fn two_lock_holders_are_prevented_by_a_majority() {
 #[test]
 fn strict_locks_are_printed_and_replayed_with_acting_master() {
     let text = failover("two-lock-holders");
-    let found = issue(&text, "locks-not-shared");
+    let found = finding(&text, "locks-not-shared");
     let session = play(&load(&text).unwrap());
     let speaker = Speaker { world: session.world(), locale: Locale::En };
     let printed = speaker.remedy(&found, &found.remedies[0]).code.unwrap();
@@ -94,7 +94,7 @@ fn strict_locks_are_printed_and_replayed_with_acting_master() {
 #[test]
 fn lost_disk_gets_no_advice_about_flushing() {
     let text = failover("lost-disk");
-    assert_eq!(issue(&text, "disk-lost").remedies, []);
+    assert_eq!(finding(&text, "disk-lost").remedies, []);
     assert!(!has(&text, "messages-lost") && !has(&text, "skipped-after-power-loss"));
 }
 
@@ -107,7 +107,7 @@ fn refused_send_names_the_missing_replicas() {
 #[test]
 fn send_that_timed_out_at_a_sync_master_is_reported_although_it_was_delivered() {
     let text = scenario("www/lessons/11-3-failed-but-delivered.scn");
-    let found = issue(&text, "send-timed-out-at-sync-master");
+    let found = finding(&text, "send-timed-out-at-sync-master");
     let kinds: Vec<_> = found.remedies.iter().map(|remedy| remedy.kind.code()).collect();
     assert_eq!(kinds, ["send-timeout", "resend"]);
     assert!(!has(&text, "stored-despite-failure"));
@@ -123,7 +123,7 @@ at 1s lose next send-answer
 at 2s p sends A1
 run until 20s
 ";
-    let codes: Vec<_> = issues(text).iter().map(Finding::code).collect();
+    let codes: Vec<_> = findings(text).iter().map(Finding::code).collect();
     assert_eq!(codes, ["stored-despite-failure"]);
 }
 
@@ -149,13 +149,13 @@ at 101s broker starts
 at 110s c2 joins g
 run until 240s
 ";
-    let stall = issue(text, "no-failover").symptoms[0].clone();
+    let stall = finding(text, "no-failover").symptoms[0].clone();
     assert_eq!(stall.at_ms + stall.duration_ms.expect("a stall has a duration"), 100_000);
 }
 
 #[test]
 fn ending_an_incident_changes_no_constant() {
-    let waiting = issue(&failover("two-lock-holders"), "message-still-waiting");
+    let waiting = finding(&failover("two-lock-holders"), "message-still-waiting");
     let remedies = format!("{:?}", waiting.remedies);
     assert!(!remedies.contains("BrokerSetting"), "{remedies}");
 }

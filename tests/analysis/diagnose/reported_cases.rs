@@ -27,12 +27,12 @@ fn codes(diagnosis: &Diagnosis) -> Vec<&'static str> {
     diagnosis.findings.iter().map(Finding::code).collect()
 }
 
-pub(super) fn kinds(issue: &Finding) -> Vec<RemedyKind> {
-    issue.remedies.iter().map(|remedy| remedy.kind).collect()
+pub(super) fn kinds(finding: &Finding) -> Vec<RemedyKind> {
+    finding.remedies.iter().map(|remedy| remedy.kind).collect()
 }
 
-fn total(issue: &Finding, kind: SymptomKind) -> u32 {
-    issue.symptoms.iter().filter(|one| one.kind == kind).map(|one| one.total).sum()
+fn total(finding: &Finding, kind: SymptomKind) -> u32 {
+    finding.symptoms.iter().filter(|one| one.kind == kind).map(|one| one.total).sum()
 }
 
 const ONE_QUEUE: &str = "topic t 1 queue\ngroup g reads t concurrent\nproducer p selects by round-robin\nconsumer c in g\n";
@@ -42,7 +42,7 @@ fn rolling_restart_has_two_causes_whose_totals_are_the_summarys() {
     let (diagnosis, report) = diagnosed(&case("rolling-restart"));
     assert_eq!(codes(&diagnosis), ["queue-reassigned", "shutdown-did-not-wait"]);
     let totals: Vec<u32> =
-        diagnosis.findings.iter().map(|issue| total(issue, SymptomKind::Duplicated)).collect();
+        diagnosis.findings.iter().map(|finding| total(finding, SymptomKind::Duplicated)).collect();
     assert_eq!((&totals[..], diagnosis.summary.total().duplicates), (&[28, 9][..], 37));
     // The shutdown wait says how little it helps, and nothing but idempotence helps with the rest.
     assert_eq!(kinds(&diagnosis.findings[0]), [Idempotence]);
@@ -69,10 +69,10 @@ fn killed_consumer_is_fixed_by_a_shutdown_and_needs_no_retry_limit() {
 fn removing_the_incident_is_a_check_and_never_a_fix() {
     for name in ["poison", "broker-outage", "fix-after-end-of-run"] {
         let (diagnosis, report) = diagnosed(&case(name));
-        for issue in &diagnosis.findings {
-            assert_eq!(issue.checks.len(), 1, "{report}");
+        for finding in &diagnosis.findings {
+            assert_eq!(finding.checks.len(), 1, "{report}");
             assert!(
-                !issue.remedies.is_empty() && !issue.fixes.contains(&issue.checks[0]),
+                !finding.remedies.is_empty() && !finding.fixes.contains(&finding.checks[0]),
                 "{report}"
             );
         }
@@ -107,10 +107,10 @@ fn short_invisible_time_is_one_finding_whose_fixes_change_every_consumer() {
     let (diagnosis, report) = diagnosed(&text);
     // Two loops for four queues are too few whatever the invisible time.
     assert_eq!(codes(&diagnosis), ["invisible-time-too-short", "consumers-busy"]);
-    let issue = &diagnosis.findings[0];
-    assert_eq!(total(issue, SymptomKind::Duplicated), diagnosis.summary.total().duplicates);
-    assert_eq!(kinds(issue), [InvisibleDuration, SingleMessageReceives, Idempotence], "{report}");
-    let fixed = super::measured_symptoms::fixed_sources(&text, issue).remove(0);
+    let finding = &diagnosis.findings[0];
+    assert_eq!(total(finding, SymptomKind::Duplicated), diagnosis.summary.total().duplicates);
+    assert_eq!(kinds(finding), [InvisibleDuration, SingleMessageReceives, Idempotence], "{report}");
+    let fixed = super::measured_symptoms::fixed_sources(&text, finding).remove(0);
     assert!(!fixed.contains("invisible-duration 10s"), "{fixed}");
 }
 
@@ -171,7 +171,7 @@ fn repeats_behind_a_held_offset_are_the_long_calls() {
         let text = format!("series A without message-group\n{ONE_QUEUE}at 0s A1 takes 1h once\nat 5s p sends A1 A2\nat 2m c {how}\nat 125s consumer d in g\nrun until 3m\n");
         let (diagnosis, report) = diagnosed(&text);
         let repeated =
-            diagnosis.findings.iter().find(|issue| total(issue, SymptomKind::Duplicated) > 0);
+            diagnosis.findings.iter().find(|finding| total(finding, SymptomKind::Duplicated) > 0);
         assert_eq!(repeated.map(Finding::code), Some("call-holds-offset"), "{report}");
     }
 }
@@ -182,7 +182,7 @@ fn shutdown_wait_is_not_offered_before_its_release() {
     assert_eq!(total(&diagnosis.findings[0], SymptomKind::Duplicated), 2_499);
     assert_eq!(codes(&diagnosis), ["call-holds-offset", "shutdown-did-not-wait"]);
     assert!(!report.to_lowercase().contains("awaittermination"), "{report}");
-    assert!(diagnosis.findings.iter().all(|issue| issue.advice.is_none()));
+    assert!(diagnosis.findings.iter().all(|finding| finding.advice.is_none()));
 }
 
 #[test]
@@ -212,9 +212,9 @@ fn timeouts_that_duplicate_have_their_setting_and_idempotence() {
 #[test]
 fn listeners_of_different_topics_get_separate_groups() {
     let (diagnosis, _) = diagnosed(&case("two-listeners"));
-    let [issue] = &diagnosis.findings[..] else { panic!("{diagnosis:?}") };
-    assert!(matches!(issue.cause, Cause::Subscriptions { .. }));
-    assert_eq!(kinds(issue), [GroupPerListener]);
+    let [finding] = &diagnosis.findings[..] else { panic!("{diagnosis:?}") };
+    assert!(matches!(finding.cause, Cause::Subscriptions { .. }));
+    assert_eq!(kinds(finding), [GroupPerListener]);
 }
 
 #[test]
@@ -240,7 +240,7 @@ fn overload_is_reported_wherever_the_run_ends() {
 fn two_causes_of_reordering_share_the_total_and_are_fixed_together() {
     let (diagnosis, report) = diagnosed(&case("two-mistakes"));
     let totals: Vec<u32> =
-        diagnosis.findings.iter().map(|issue| total(issue, SymptomKind::Reordered)).collect();
+        diagnosis.findings.iter().map(|finding| total(finding, SymptomKind::Reordered)).collect();
     assert_eq!((totals.len(), totals.iter().sum()), (2, diagnosis.summary.total().out_of_order));
     assert_eq!(diagnosis.after.map(|after| after.total().out_of_order), Some(0), "{report}");
 }
@@ -313,8 +313,11 @@ fn outcomes_of_older_releases_have_their_own_cause_and_a_fix() {
 fn power_loss_is_fixed_by_a_synchronous_flush_that_is_measured() {
     let text = format!("{ONE_QUEUE}at 0 c stops\nat 3s p sends A1\nat 4s broker loses power\nat 6s broker starts\n");
     let (diagnosis, report) = diagnosed(&text);
-    let remedy =
-        diagnosis.findings.iter().flat_map(|issue| &issue.remedies).find(|r| r.kind == SyncFlush);
+    let remedy = diagnosis
+        .findings
+        .iter()
+        .flat_map(|finding| &finding.remedies)
+        .find(|r| r.kind == SyncFlush);
     assert!(remedy.is_some() && report.contains("Measured: lost 1 → 0"), "{report}");
     let (fixed, report) = diagnosed(&format!("set flushDiskType SYNC_FLUSH\n{text}"));
     assert!(fixed.summary.total().lost == 0 && !report.contains("FLUSH"), "{report}");

@@ -73,5 +73,5 @@ fn a_late_resend_of_a_dead_letter_is_out_of_order() {
     let total = diagnosis.summary.total();
 
     assert_eq!((total.duplicates, total.disorder.overtaken), (0, 1), "{report}");
-    assert!(diagnosis.findings.iter().any(|issue| issue.code() == "sent-late"), "{report}");
+    assert!(diagnosis.findings.iter().any(|finding| finding.code() == "sent-late"), "{report}");
 }

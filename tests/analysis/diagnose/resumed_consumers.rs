@@ -72,7 +72,7 @@ fn duplicates_after_a_partition_are_blamed_on_the_stale_offset() {
     let long_call = format!("{skew}at 1s Z1 takes 100s once\n");
     for more in ["", skew, &long_call] {
         let (diagnosis, report) = diagnosed(&(case("healed-partition") + more));
-        let stale = diagnosis.findings.iter().find(|issue| issue.code() == "stale-offset");
+        let stale = diagnosis.findings.iter().find(|finding| finding.code() == "stale-offset");
         // The other two are repeated by c1, because c2 could not commit them.
         let duplicates = diagnosis.summary.total().duplicates;
         assert_eq!(stale.expect(&report).symptoms[0].total, duplicates - 2, "{report}");

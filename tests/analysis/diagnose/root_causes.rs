@@ -100,11 +100,11 @@ fn an_offset_beyond_the_end_has_two_settings_that_help() {
 
 #[test]
 fn the_consumer_that_died_at_the_pop_is_blamed_for_the_example() {
-    let issue = &diagnosed(&case("three-kills")).0.findings[0];
-    let Cause::Held { msg, by, .. } = issue.cause else { panic!("{issue:?}") };
+    let finding = &diagnosed(&case("three-kills")).0.findings[0];
+    let Cause::Held { msg, by, .. } = finding.cause else { panic!("{finding:?}") };
     assert_eq!(
         (by, msg),
-        (Held::Dead { client: ClientId(0) }, issue.example.as_ref().unwrap().example)
+        (Held::Dead { client: ClientId(0) }, finding.example.as_ref().unwrap().example)
     );
 }
 
@@ -245,7 +245,7 @@ fn the_backlog_of_an_outage_is_not_blamed_on_the_throughput() {
 
 #[test]
 fn a_call_that_holds_up_its_queue_is_a_stall_after_the_same_time_as_an_idle_queue() {
-    let issues = |took: &str| {
+    let findings = |took: &str| {
         let text = format!(
             "topic orders FIFO 4 queues\ngroup billing reads orders orderly, handles in 40ms\n\
              producer p1\nconsumer c1 in billing\nat 0 A2 takes {took}\n\
@@ -253,17 +253,19 @@ fn a_call_that_holds_up_its_queue_is_a_stall_after_the_same_time_as_an_idle_queu
         );
         codes(&diagnosed(&text).0)
     };
-    assert_eq!(issues("40s"), ["slow-listener"]);
-    assert!(issues("20s").is_empty());
+    assert_eq!(findings("40s"), ["slow-listener"]);
+    assert!(findings("20s").is_empty());
 }
 
 #[test]
 fn two_pop_consumers_on_one_queue_are_explained_by_what_released_it() {
     let names = ["overlapping-retries", "overlap-after-a-reset", "overlap-with-an-expired-batch"];
     let codes = names.map(|name| {
-        let mut issues = diagnosed(&case(name)).0.findings;
-        issues.retain(|issue| issue.symptoms.iter().any(|one| one.kind == SymptomKind::TwoOwners));
-        issues.iter().map(|issue| issue.code()).collect::<Vec<_>>()
+        let mut findings = diagnosed(&case(name)).0.findings;
+        findings.retain(|finding| {
+            finding.symptoms.iter().any(|one| one.kind == SymptomKind::TwoOwners)
+        });
+        findings.iter().map(|finding| finding.code()).collect::<Vec<_>>()
     });
     assert_eq!(
         codes,

@@ -21,11 +21,11 @@ fn the_reset_recovers_every_skipped_message_and_states_its_time() {
         (incident("tag-added-late"), "00:09.000", ConsumersFirst),
     ] {
         let (diagnosis, report) = diagnosed(&text);
-        let issue = &diagnosis.findings[0];
-        assert_eq!(kinds(issue), [ResetOffset, prevention], "{report}");
+        let finding = &diagnosis.findings[0];
+        assert_eq!(kinds(finding), [ResetOffset, prevention], "{report}");
         assert!(answer(&text).contains(&format!("reset the offsets of g to {time}")), "{report}");
 
-        let reset = issue.remedies[0].change.as_ref().unwrap();
+        let reset = finding.remedies[0].change.as_ref().unwrap();
         let recovered = source_with_change(&text, reset, diagnosis.summary.until_ms).unwrap();
         assert_eq!(diagnosed(&recovered).0.summary.total().lost, 0, "{report}");
     }

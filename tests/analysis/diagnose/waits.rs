@@ -15,7 +15,7 @@ use super::verdicts::swept;
 use crate::analysis::helpers::played;
 
 fn limit(diagnosis: &Diagnosis) -> Option<&Throughput> {
-    diagnosis.findings.iter().find_map(|issue| match &issue.factor {
+    diagnosis.findings.iter().find_map(|finding| match &finding.factor {
         Some(RootFactor::Limit(limit)) => Some(limit),
         _ => None,
     })
@@ -104,7 +104,10 @@ at 4s p1 sends A1 A2 B1
 run until 10m",
     );
 
-    assert!(diagnosis.findings.iter().any(|issue| issue.code() == "one-queue-used"), "{report}");
+    assert!(
+        diagnosis.findings.iter().any(|finding| finding.code() == "one-queue-used"),
+        "{report}"
+    );
     assert!(
         !diagnosis.findings.iter().flat_map(kinds).any(|kind| kind == RemedyKind::MoreQueues),
         "{report}"

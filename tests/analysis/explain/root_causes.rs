@@ -50,8 +50,9 @@ fn await_termination_is_suggested_only_from_4_7_1() {
         let session = played(&text);
         let index = FactIndex::of(session.facts());
         assert!(!session.violations().is_empty(), "{model}");
-        let issues = lockstep_analysis::diagnose::Diagnosis::of(&session, &index, 180_000).findings;
-        issues.iter().flat_map(|issue| &issue.fixes).any(|fix| {
+        let findings =
+            lockstep_analysis::diagnose::Diagnosis::of(&session, &index, 180_000).findings;
+        findings.iter().flat_map(|finding| &finding.fixes).any(|fix| {
             matches!(fix, Change::From { commands, .. } if matches!(commands[..],
                 [Command::SetGroup { setting: GroupSetting::AwaitTerminationMs(_), .. }]))
         })

@@ -17,7 +17,7 @@ fn causes(source: &str, options: Options, runs: u32) -> Causes {
 fn each_cause_is_listed_once_and_fewest_faults_come_first() {
     let found = causes(ORDERLY, Options::default().with_goals(&Goal::ALL), 150);
     let list = found.list();
-    let root_cause = |cause: &DistinctCause| word(&cause.issue().0.unwrap().cause);
+    let root_cause = |cause: &DistinctCause| word(&cause.finding().0.unwrap().cause);
     let key =
         |cause: &DistinctCause| (cause.counterexample().goal(), cause.code(), root_cause(cause));
     let mut keys: Vec<_> = list.iter().map(key).collect();

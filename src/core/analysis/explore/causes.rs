@@ -10,9 +10,9 @@ use super::{shrink, Counterexample, Found, Goal, Search, Violation};
 use crate::diagnose::{Diagnosis, Finding, Key, Observation, SymptomKind};
 use crate::index::FactIndex;
 
-/// The identity of the cause of a violation; `None` if the diagnosis has no issue for it.
-fn key_of(issue: Option<&Finding>) -> Option<Key> {
-    issue.map(|issue| issue.key)
+/// The identity of the cause of a violation; `None` if the diagnosis has no finding for it.
+fn key_of(finding: Option<&Finding>) -> Option<Key> {
+    finding.map(|finding| finding.key)
 }
 
 /// The cause of one schedule's violation. Unlike a [`Found`], it can be sent to another thread.
@@ -42,19 +42,19 @@ pub struct DistinctCause {
     shown: Attributed,
     schedules: u32,
     counterexample: Counterexample,
-    issue: Option<Finding>,
+    finding: Option<Finding>,
     world: World,
 }
 
 impl DistinctCause {
     /// Returns the code of the cause, as in the diagnosis.
     pub fn code(&self) -> &'static str {
-        self.issue.as_ref().map_or("unknown", Finding::code)
+        self.finding.as_ref().map_or("unknown", Finding::code)
     }
 
-    /// Returns the issue, without fixes, and the world in which its ids are valid.
-    pub fn issue(&self) -> (Option<&Finding>, &World) {
-        (self.issue.as_ref(), &self.world)
+    /// Returns the finding, without fixes, and the world in which its ids are valid.
+    pub fn finding(&self) -> (Option<&Finding>, &World) {
+        (self.finding.as_ref(), &self.world)
     }
 
     /// Returns the scenario that shows the cause.
@@ -104,12 +104,12 @@ impl Causes {
             found = pruned;
             diagnosed = search.diagnose(&found);
         }
-        let (issue, world) = diagnosed;
+        let (finding, world) = diagnosed;
         self.0.push(DistinctCause {
             shown: Attributed::new(&found, new.key),
             counterexample: Counterexample::new(&search.source, &search.runner, found),
             schedules,
-            issue,
+            finding,
             world,
         });
         self.0.order_by_key(|one| (one.fault_count(), one.index(), one.shown.goal));
@@ -154,20 +154,21 @@ impl Search {
         all.into_iter().map(|found| shrink::prune(&self.runner, found)).collect()
     }
 
-    /// Returns the issue that explains a violation, and the final state of its run.
+    /// Returns the finding that explains a violation, and the final state of its run.
     fn diagnose(&self, found: &Found) -> (Option<Finding>, World) {
         let until_ms = end_ms(&self.runner, found);
         let session = self.runner.record(&found.faults, until_ms);
         let index = FactIndex::of(session.facts());
-        let mut issues = Diagnosis::without_fixes(&session, &index, until_ms).findings;
+        let mut findings = Diagnosis::without_fixes(&session, &index, until_ms).findings;
         let world = session.world();
-        let rank = |issue: &Finding| {
-            let distances = issue.symptoms.iter();
+        let rank = |finding: &Finding| {
+            let distances = finding.symptoms.iter();
             distances.filter_map(|one| Some((distance(world, one, &found.hit)?, one.kind))).min()
         };
-        let ranks = issues.iter().enumerate().filter_map(|(at, issue)| Some((rank(issue)?, at)));
+        let ranks =
+            findings.iter().enumerate().filter_map(|(at, finding)| Some((rank(finding)?, at)));
         let best = ranks.min();
-        (best.map(|((_, kind), at)| issues.swap_remove(at).showing(kind)), world.clone())
+        (best.map(|((_, kind), at)| findings.swap_remove(at).showing(kind)), world.clone())
     }
 }
 

@@ -144,7 +144,7 @@ impl<'a> Writer<'a> {
     }
 
     /// Names the cause that the diagnosis gives for a claim, unless the claim's sentence does.
-    fn cause(&self, claim: &Claim, issue: Option<&Finding>) -> Option<String> {
+    fn cause(&self, claim: &Claim, finding: Option<&Finding>) -> Option<String> {
         if let (Consequence::Anomaly(entry), Some(group)) = (&claim.consequence, claim.group) {
             let state = self.run.state(entry.msg, group);
             if entry.mark == Mark::Missing && matches!(state, Reason::Lost { .. } | Reason::Deleted)
@@ -153,20 +153,20 @@ impl<'a> Writer<'a> {
             }
         }
 
-        let issue = issue?;
+        let finding = finding?;
         let is_vague =
-            matches!(issue.cause, Cause::Unknown | Cause::InjectedFault | Cause::Status { .. });
+            matches!(finding.cause, Cause::Unknown | Cause::InjectedFault | Cause::Status { .. });
         // The title of a failed send would only repeat its effect.
         if is_vague || matches!(claim.consequence, Consequence::SendFailed { .. }) {
             let has_slave =
-                matches!(issue.factor, Some(RootFactor::SendPath { slave: Some(_), .. }));
+                matches!(finding.factor, Some(RootFactor::SendPath { slave: Some(_), .. }));
             return has_slave.then(|| self.words.slave_is_read_only());
         }
-        if issue.code() == "dead-lettered" {
+        if finding.code() == "dead-lettered" {
             return Some(self.words.retries_exhausted());
         }
 
-        Some(self.words.cause(self.speaker.finding_title(issue)))
+        Some(self.words.cause(self.speaker.finding_title(finding)))
     }
 
     /// Names the message that was processed although the claim's message never was.

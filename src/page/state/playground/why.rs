@@ -52,22 +52,22 @@ pub(super) fn is_explained(consequence: &Consequence) -> bool {
 }
 
 impl Why {
-    /// `issue` is the diagnosed cause that the sentence names.
+    /// `finding` is the diagnosed cause that the sentence names.
     pub(super) fn of(
         consequence: &Consequence,
         run: &Observed<'_>,
         group: GroupId,
-        issue: Option<&Finding>,
+        finding: Option<&Finding>,
         locale: Locale,
     ) -> Option<Self> {
         let explainer = Explainer { run, group, speaker: Speaker { world: &run.world, locale } };
         let message = |msg| explainer.state(About::Message { msg, group: Some(group) });
         let lock = |queue| explainer.state(About::Lock { queue, group });
-        let diagnosed = issue.and_then(|issue| match issue.cause {
+        let diagnosed = finding.and_then(|finding| match finding.cause {
             Cause::Unknown => None,
-            // The issue's example may be in another message group than the sentence's.
+            // The finding's example may be in another message group than the sentence's.
             Cause::Broken { root_cause, .. } => Some(explainer.speaker.root_cause(&root_cause)),
-            _ => Some(explainer.speaker.finding_cause(issue)),
+            _ => Some(explainer.speaker.finding_cause(finding)),
         });
         let (cause, lesson) = match *consequence {
             Consequence::Anomaly(entry) => match entry.mark {

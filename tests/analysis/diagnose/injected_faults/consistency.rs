@@ -44,8 +44,8 @@ fn retry_limit(world: &World) -> i64 {
 
 pub(super) fn check(text: &str, diagnosis: &Diagnosis) {
     let session = play(&load(text).unwrap());
-    let of_issues = diagnosis.findings.iter().flat_map(|issue| &issue.remedies);
-    let all: Vec<&Remedy> = of_issues.chain(&diagnosis.plan.steps).collect();
+    let of_findings = diagnosis.findings.iter().flat_map(|finding| &finding.remedies);
+    let all: Vec<&Remedy> = of_findings.chain(&diagnosis.plan.steps).collect();
 
     for remedy in &all {
         assert!(!is_in_place(remedy, session.world()), "{text}{remedy:?}");

@@ -62,11 +62,11 @@ fn draw(rng: &mut Streams) -> Option<Pair> {
     })
 }
 
-fn occurrences(issue: &Finding) -> u32 {
-    issue.symptoms.iter().map(|one| one.total).sum()
+fn occurrences(finding: &Finding) -> u32 {
+    finding.symptoms.iter().map(|one| one.total).sum()
 }
 
-/// Whether a run has the example of an issue of `session`: the same symptom of the same message at
+/// Whether a run has the example of a finding of `session`: the same symptom of the same message at
 /// the same time, for at least as long.
 fn has_example(text: &str, session: &Session, example: &Observation) -> bool {
     let program = load(text).unwrap();
@@ -75,8 +75,10 @@ fn has_example(text: &str, session: &Session, example: &Observation) -> bool {
         Diagnosis::without_fixes(&other, &FactIndex::of(other.facts()), program.until_ms);
 
     let label = session.world().shared.label(example.example);
-    let mut all =
-        diagnosis.findings.iter().flat_map(|issue| issue.example.iter().chain(&issue.symptoms));
+    let mut all = diagnosis
+        .findings
+        .iter()
+        .flat_map(|finding| finding.example.iter().chain(&finding.symptoms));
     all.any(|one| {
         (one.kind, one.at_ms) == (example.kind, example.at_ms)
             && one.duration_ms >= example.duration_ms
@@ -84,10 +86,10 @@ fn has_example(text: &str, session: &Session, example: &Observation) -> bool {
     })
 }
 
-/// Whether an issue blames a fault: it cites the fault's start, names its consumer, or has a cause
+/// Whether a finding blames a fault: it cites the fault's start, names its consumer, or has a cause
 /// that only this fault has when it is alone.
-fn blames(pair: &Pair, fault: usize, session: &Session, issue: &Finding) -> bool {
-    let mut cited = issue.evidence.iter().map(|index| session.facts()[*index as usize]);
+fn blames(pair: &Pair, fault: usize, session: &Session, finding: &Finding) -> bool {
+    let mut cited = finding.evidence.iter().map(|index| session.facts()[*index as usize]);
     let is_cited = cited.any(|record| {
         record.at_ms == pair.at_ms[fault]
             && matches!(
@@ -99,18 +101,18 @@ fn blames(pair: &Pair, fault: usize, session: &Session, issue: &Finding) -> bool
     });
 
     let consumer = session.world().shared.names.client(["c1", "c2"][fault]);
-    let is_named = issue.bad_consumer.is_some_and(|one| Some(one.client()) == consumer);
+    let is_named = finding.bad_consumer.is_some_and(|one| Some(one.client()) == consumer);
 
     let has_cause =
-        |text: &String| without_fixes(text).findings.iter().any(|one| one.code() == issue.code());
+        |text: &String| without_fixes(text).findings.iter().any(|one| one.code() == finding.code());
     is_cited || is_named || has_cause(&pair.alone[fault]) && !has_cause(&pair.alone[1 - fault])
 }
 
-/// Returns why the cause of an issue is false, if it is.
-fn falsehood(pair: &Pair, session: &Session, issue: &Finding) -> Option<&'static str> {
-    let example = issue.example.as_ref()?;
+/// Returns why the cause of a finding is false, if it is.
+fn falsehood(pair: &Pair, session: &Session, finding: &Finding) -> Option<&'static str> {
+    let example = finding.example.as_ref()?;
     let is_handover = matches!(
-        issue.cause,
+        finding.cause,
         Cause::UnlockDelayed { .. } | Cause::Held { by: Held::HandOver { .. }, .. }
     );
     if is_handover && example.is_ongoing {
@@ -123,7 +125,7 @@ fn falsehood(pair: &Pair, session: &Session, issue: &Finding) -> Option<&'static
         [false, true] => 0,
         _ => return None,
     };
-    blames(pair, needless, session, issue)
+    blames(pair, needless, session, finding)
         .then_some("blames a fault without which its example remains")
 }
 
@@ -191,14 +193,14 @@ fn no_cause_is_false_and_every_fix_and_plan_has_its_effect() {
         fixes += check_fixes(text, &diagnosis);
         plans += usize::from(diagnosis.after.is_some());
         wrong.extend(harm(text, &diagnosis).map(|why| format!("the plan {why}\n{text}")));
-        for issue in &diagnosis.findings {
-            total += occurrences(issue);
-            if !matches!(issue.cause, Cause::Unknown | Cause::InjectedFault) {
-                explained += occurrences(issue);
+        for finding in &diagnosis.findings {
+            total += occurrences(finding);
+            if !matches!(finding.cause, Cause::Unknown | Cause::InjectedFault) {
+                explained += occurrences(finding);
                 let names = pair.faults.map(|fault| fault.name);
                 wrong.extend(
-                    falsehood(&pair, &session, issue)
-                        .map(|why| format!("{names:?}: {:?} {why}\n{text}", issue.cause)),
+                    falsehood(&pair, &session, finding)
+                        .map(|why| format!("{names:?}: {:?} {why}\n{text}", finding.cause)),
                 );
             }
         }

@@ -90,10 +90,10 @@ pub(crate) fn find(source: &str, concern: Concern, now_ms: Ms, locale: Locale) -
     let text = FixText(locale);
     let finder = Finder { source, session: &session, diagnosis: &diagnosis, speaker, text, now_ms };
 
-    let issues = issues_of(&diagnosis, concern);
-    let mut cards = cards(&diagnosis, &issues);
+    let findings = findings_of(&diagnosis, concern);
+    let mut cards = cards(&diagnosis, &findings);
 
-    // A slow call holds up messages long before it is an issue.
+    // A slow call holds up messages long before it is a finding.
     let is_bounded = cards.iter().flatten().any(|one| one.kind == RemedyKind::BoundedCalls);
     let mut bound = None;
     if concern == Concern::Backlog && !is_bounded {
@@ -111,8 +111,8 @@ pub(crate) fn find(source: &str, concern: Concern, now_ms: Ms, locale: Locale) -
     }
 
     if fixes.is_empty() {
-        let advice = issues.first().and_then(|issue| finder.speaker.general_advice(issue));
-        let symptom = issues.first().and_then(|issue| issue.symptoms.first());
+        let advice = findings.first().and_then(|finding| finder.speaker.general_advice(finding));
+        let symptom = findings.first().and_then(|finding| finding.symptoms.first());
         let concern = symptom.and_then(|one| Concern::with_symptom(one.kind)).unwrap_or(concern);
 
         let [title, rest, cost] = text.without_remedy(concern).map(str::to_owned);
@@ -151,19 +151,20 @@ fn played(source: &str) -> Option<(Session, Ms)> {
     (!session.is_cut_short(program.until_ms)).then_some((session, program.until_ms))
 }
 
-/// Returns the issues with the symptoms of a concern, and then those that cite one of their facts. A
+/// Returns the findings with the symptoms of a concern, and then those that cite one of their facts. A
 /// wait that has none of its own symptoms may lead to any other.
-fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> Vec<&Finding> {
+fn findings_of(diagnosis: &Diagnosis, concern: Concern) -> Vec<&Finding> {
     if let Concern::Finding(index) = concern {
         return Vec::from_iter(diagnosis.findings.get(index));
     }
 
-    let is_own =
-        |issue: &&Finding| issue.symptoms.iter().any(|one| concern.symptoms().contains(&one.kind));
+    let is_own = |finding: &&Finding| {
+        finding.symptoms.iter().any(|one| concern.symptoms().contains(&one.kind))
+    };
     let (own, mut others): (Vec<&Finding>, Vec<&Finding>) =
         diagnosis.findings.iter().partition(is_own);
 
-    let is_cited = |fact: &u32| own.iter().any(|issue| issue.evidence.contains(fact));
+    let is_cited = |fact: &u32| own.iter().any(|finding| finding.evidence.contains(fact));
     others.retain(|other| match concern {
         Concern::Stall | Concern::Backlog | Concern::Any if own.is_empty() => true,
         Concern::Failures if own.is_empty() => !other.symptoms.is_empty(),
@@ -173,29 +174,29 @@ fn issues_of(diagnosis: &Diagnosis, concern: Concern) -> Vec<&Finding> {
 }
 
 /// Returns the changes of each card: one remedy, or the few that only work together.
-fn cards<'a>(diagnosis: &'a Diagnosis, issues: &[&'a Finding]) -> Vec<Vec<&'a Remedy>> {
+fn cards<'a>(diagnosis: &'a Diagnosis, findings: &[&'a Finding]) -> Vec<Vec<&'a Remedy>> {
     let plan = &diagnosis.plan;
     let is_listed = |step: &Remedy| {
-        let mut remedies = diagnosis.findings.iter().flat_map(|issue| &issue.remedies);
+        let mut remedies = diagnosis.findings.iter().flat_map(|finding| &finding.remedies);
         step.kind == RemedyKind::AwaitTermination || remedies.any(|one| one.change == step.change)
     };
     let whole_plan: Vec<&Remedy> = plan.steps.iter().collect();
 
     let mut cards = Vec::new();
-    for issue in issues {
-        let is_reduced = issue
+    for finding in findings {
+        let is_reduced = finding
             .symptoms
             .iter()
             .any(|one| plan.effects.iter().any(|effect| effect.kind == one.kind));
-        let leads_plan = issue.remedies.first().is_none_or(|first| {
-            issue.still_out_of_order.is_some()
+        let leads_plan = finding.remedies.first().is_none_or(|first| {
+            finding.still_out_of_order.is_some()
                 && plan.steps.first().is_some_and(|step| step.kind == first.kind)
         });
         if is_reduced && leads_plan {
             cards.push(whole_plan.clone());
         }
 
-        for remedy in &issue.remedies {
+        for remedy in &finding.remedies {
             let mut card = vec![remedy];
             if remedy.kind == RemedyKind::GracefulShutdown {
                 card.extend(

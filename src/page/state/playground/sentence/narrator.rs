@@ -110,7 +110,7 @@ impl Statement {
 struct Findings {
     claim: Claim,
     at_ms: Ms,
-    issue: Option<Finding>,
+    finding: Option<Finding>,
     /// The time at which a stalled message gets its next listener call.
     next_call_ms: Option<Ms>,
 }
@@ -128,12 +128,12 @@ impl Findings {
             ) if !run.is_busy() => skip::next_call_ms(run.session, messages[0], group),
             _ => None,
         };
-        let issue = cause::diagnose(claim, run, cause::MAX_PROMPT_EVENTS);
-        Self { claim: claim.clone(), at_ms: run.now_ms(), issue, next_call_ms }
+        let finding = cause::diagnose(claim, run, cause::MAX_PROMPT_EVENTS);
+        Self { claim: claim.clone(), at_ms: run.now_ms(), finding, next_call_ms }
     }
 
     fn is_current(&self, claim: &Claim, now_ms: Ms) -> bool {
-        let is_complete = self.issue.is_some() || !claim.consequence.is_harm();
+        let is_complete = self.finding.is_some() || !claim.consequence.is_harm();
         self.claim == *claim
             && self.at_ms <= now_ms
             && self.next_call_ms.is_none_or(|ms| now_ms < ms)
@@ -212,11 +212,12 @@ impl Narrator {
     /// Explains the sentence of the last report, which must describe `present`.
     pub(in crate::state::playground) fn why(&self, present: &Present<'_>) -> Option<Why> {
         let claim = &self.statement.as_ref()?.main;
-        let known = self.findings.as_ref()?.issue.clone();
-        let issue =
+        let known = self.findings.as_ref()?.finding.clone();
+        let finding =
             known.or_else(|| cause::diagnose(claim, &present.run, cause::MAX_REQUESTED_EVENTS));
         let group = claim.group.unwrap_or(present.group);
-        let why = Why::of(&claim.consequence, &present.run, group, issue.as_ref(), present.locale)?;
+        let why =
+            Why::of(&claim.consequence, &present.run, group, finding.as_ref(), present.locale)?;
 
         let writer = Writer::new(present);
         let asides = writer.asides(claim, group);
@@ -389,7 +390,7 @@ impl Narrator {
         let (kind, outcome) = describe(writer, main, last);
         let details = [
             writer.uncopied(main),
-            writer.cause(main, findings.issue.as_ref()),
+            writer.cause(main, findings.finding.as_ref()),
             writer.gap(main),
             writer.stranded(main),
             writer.ongoing_stall([main].into_iter().chain(&statement.other)),

@@ -14,7 +14,7 @@ pub(crate) const MAX_REQUESTED_EVENTS: u32 = 100_000;
 /// A run with more events is diagnosed only up to this long after the harm.
 const MARGIN_MS: Ms = 2_000;
 
-/// Returns the issue to which the diagnosis attributes a claim, after testing its causes by replay.
+/// Returns the finding to which the diagnosis attributes a claim, after testing its causes by replay.
 pub(in crate::state::playground) fn diagnose(
     claim: &Claim,
     run: &Observed<'_>,
@@ -26,24 +26,24 @@ pub(in crate::state::playground) fn diagnose(
 
     let until_ms = claim.consequence.at_ms()? + MARGIN_MS;
     if run.session.event() <= max_events {
-        return issue_of(claim, run);
+        return finding_of(claim, run);
     }
     if run.session.event_at(max_events)? < until_ms {
         return None;
     }
-    issue_of(claim, &Replay::without(run.session, &[]).advance(until_ms, &|| false)?)
+    finding_of(claim, &Replay::without(run.session, &[]).advance(until_ms, &|| false)?)
 }
 
-fn issue_of(claim: &Claim, run: &Observed<'_>) -> Option<Finding> {
+fn finding_of(claim: &Claim, run: &Observed<'_>) -> Option<Finding> {
     let harm = claim.harm(run)?;
-    let mut issues = Diagnosis::with_tested_causes(run.session, run.index, run.now_ms()).findings;
-    issues.retain(|issue| issue.symptoms.iter().any(|symptom| harm.is_in(symptom)));
+    let mut findings = Diagnosis::with_tested_causes(run.session, run.index, run.now_ms()).findings;
+    findings.retain(|finding| finding.symptoms.iter().any(|symptom| harm.is_in(symptom)));
 
     // A message can have one symptom for two causes. The later cause is that of the later case.
     let at_ms = claim.consequence.at_ms();
-    let issue = issues.into_iter().max_by_key(|issue| {
-        let own = issue.symptoms.iter().filter(|symptom| harm.is_in(symptom));
+    let finding = findings.into_iter().max_by_key(|finding| {
+        let own = finding.symptoms.iter().filter(|symptom| harm.is_in(symptom));
         own.map(|symptom| symptom.at_ms).filter(|ms| Some(*ms) <= at_ms).max()
     });
-    Some(harm.as_example_of(issue?))
+    Some(harm.as_example_of(finding?))
 }
