@@ -12,6 +12,13 @@
 //! | [`analysis`] | Explanations, guarantees, counterfactuals, diagnosis and fault search |
 //! | [`view`] | Projections for display: diagram, timeline, log and charts |
 //!
+//! # Stability
+//!
+//! The names that this guide shows are stable: a release changes one only with an upgrade step in
+//! the changelog. Other public items serve Lockstep's own crates, and may change in any release.
+//! Enums may gain variants, and structs and variants may gain fields, so match them with `_` and
+//! `..`. A [hash](Session::hash) compares runs only within one release.
+//!
 //! # Load a scenario
 //!
 //! [`load`] compiles scenario text into a [`Program`], or returns every error with its position.
@@ -71,8 +78,7 @@
 //! # Explain
 //!
 //! [`why`] explains the state of a message, queue, lock or consumer at the session's present. The
-//! result is typed data; the `lockstep-i18n` crate turns it into English or Chinese. [`diagnose`]
-//! examines a whole run instead.
+//! result is typed data; the `lockstep-i18n` crate turns it into English or Chinese.
 //!
 //! ```
 //! use lockstep_core::analysis::explain::{resolve_subject, Headline, Reason};
@@ -98,6 +104,48 @@
 //!     panic!("A2 should be blocked");
 //! };
 //! assert_eq!(session.world().shared.label(head).to_string(), "A1");
+//! ```
+//!
+//! # Diagnose
+//!
+//! [`diagnose`] examines a whole run. Each [`Finding`] of its [`Diagnosis`] has one cause, and the
+//! same code as in the command line's JSON.
+//!
+//! ```
+//! use lockstep_core::{diagnose, load, play, FactIndex};
+//!
+//! let program = load(
+//!     "topic orders 1 queue
+//! group billing reads orders orderly, handles in 70s
+//! producer p1 selects by hash
+//! consumer c1 in billing
+//! at 1s p1 sends A1 A2
+//! run until 200s",
+//! )
+//! .unwrap();
+//! let session = play(&program);
+//! let index = FactIndex::of(session.facts());
+//!
+//! let diagnosis = diagnose(&session, &index, program.until_ms);
+//! assert_eq!(diagnosis.findings[0].code(), "call-blocks-queue");
+//! ```
+//!
+//! # Limits
+//!
+//! A session stops at a limit on its number of events, which [`Session::with_event_limit`] changes.
+//! [`Session::reached_limit`] returns the limit that stopped it, and
+//! [`analysis::limits::limit_report`] adds the cause.
+//!
+//! ```
+//! # use lockstep_core::{analysis::limits::limit_report, load, Session};
+//! # let program = load("topic orders FIFO 2 queues\ngroup billing reads orders orderly\n\
+//! #     producer p1\nconsumer c1 in billing\nat 1s p1 sends A1 A2 A3").unwrap();
+//! let session = Session::new(program.seed, program.model.clone(), program.journal());
+//! let mut session = session.with_event_limit(10);
+//! session.run_until(program.until_ms);
+//!
+//! assert!(session.reached_limit().is_some());
+//! assert!(limit_report(&session).is_some());
 //! ```
 
 pub mod bench;
