@@ -17,7 +17,7 @@ use lockstep_scenario::Program;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{BrokerStop, Disk, Fact, FactRecord, SendFailure};
+use lockstep_sim::protocol::fact::{Disk, Fact, FactRecord, SendFailure};
 use lockstep_sim::protocol::fields::{Field, FieldVisitor};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
@@ -122,7 +122,7 @@ fn replication_fields(fields: &mut Fields<'_>, record: &FactRecord, session: &Se
 
     let loses_disk = |index: u32| {
         let command = session.journal().get(index as usize);
-        matches!(command, Some((_, Command::StopBroker { how: BrokerStop::DiskLoss, .. })))
+        matches!(command, Some((_, Command::StopBroker { how, .. })) if how.loses_files())
     };
     for record in facts {
         match record.fact {

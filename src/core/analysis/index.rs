@@ -7,7 +7,7 @@ use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProducerId, TopicId,
 };
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{BrokerStop, Fact, FactRecord, StopKind};
+use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 
@@ -71,7 +71,7 @@ pub(crate) enum Category {
 impl Category {
     fn of(fact: &Fact) -> Option<Self> {
         Some(match *fact {
-            Fact::BrokerStopped { broker, how } if how != BrokerStop::Clean => Self::Crash(broker),
+            Fact::BrokerStopped { broker, how } if !how.is_clean() => Self::Crash(broker),
             Fact::ConsumerStarted { client } => Self::ConsumerStart(client),
             Fact::ConsumerStopped { client, how: StopKind::Crash | StopKind::Silent } => {
                 Self::ConsumerDeath(client)

@@ -23,7 +23,7 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    /// Says what the application must do about an finding, as far as no setting prevents it.
+    /// Says what the application must do about a finding, as far as no setting prevents it.
     pub fn general_advice(&self, finding: &Finding) -> Option<&'static str> {
         let text = AdviceText(self.locale);
         match finding.symptoms.first()?.kind {

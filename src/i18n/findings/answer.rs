@@ -194,7 +194,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// Returns the title of an finding with its total, its consumer groups and the outage behind it, as far
+    /// Returns the title of a finding with its total, its consumer groups and the outage behind it, as far
     /// as the verdict and the title leave them open.
     fn finding_heading(
         &self,
@@ -299,7 +299,7 @@ fn is_in_verdict(kind: SymptomKind) -> bool {
     !matches!(kind, SymptomKind::TwoOwners | SymptomKind::Redelivered | SymptomKind::Failing)
 }
 
-/// Returns the broker whose outage is all that the check of an finding removes, unless the finding is named
+/// Returns the broker whose outage is all that the check of a finding removes, unless the finding is named
 /// after that outage.
 fn triggering_outage(session: &Session, finding: &Finding) -> Option<BrokerId> {
     let [Change::Without(removed)] = &finding.checks[..] else { return None };

@@ -29,28 +29,26 @@ impl Speaker<'_> {
             | Cause::GivenUp { group, attempts, .. }
                 if exceeds_limit(group, attempts) =>
             {
-                return Some(
-                    self.two(text.counted_anew().to_owned(), text.not_renewed().to_owned()),
-                );
+                Some(self.two(text.counted_anew().to_owned(), text.not_renewed().to_owned()))
             }
             Cause::MemberNotRemoved { .. }
             | Cause::DeadOwner { member: true, .. }
             | Cause::Stands { reason: Reason::OfAbsentMember { .. }, .. } => {
-                return Some(self.heartbeat_timeout());
+                Some(self.heartbeat_timeout())
             }
-            Cause::RetriesBlockQueue { .. } => return self.several_failed(finding),
+            Cause::RetriesBlockQueue { .. } => self.several_failed(finding),
             Cause::RetriesExhausted { .. } | Cause::GivenUp { .. }
                 if finding
                     .remedies
                     .iter()
                     .any(|one| one.kind == RemedyKind::SingleMessageReceives) =>
             {
-                return Some(text.shared_attempts().to_owned());
+                Some(text.shared_attempts().to_owned())
             }
             Cause::AckMissed { .. }
                 if finding.symptoms.iter().any(|one| one.kind == SymptomKind::DeadLettered) =>
             {
-                return Some(text.acks_used_attempts().to_owned());
+                Some(text.acks_used_attempts().to_owned())
             }
             Cause::Poison { .. } if self.retries_outlast_delivery(finding) => {
                 Some(self.two(text.not_renewed().to_owned(), text.limit_is_later().to_owned()))
@@ -245,17 +243,17 @@ impl Speaker<'_> {
     }
 }
 
-/// Whether the factor of an finding has the facts of its cause, and more.
+/// Whether the factor of a finding has the facts of its cause, and more.
 pub(super) fn restates_cause(finding: &Finding) -> bool {
-    match (&finding.factor, finding.cause) {
-        (Some(RootFactor::LongCall { .. }), Cause::CallBlocksQueue { .. }) => true,
-        (Some(RootFactor::SendPath { .. }), Cause::SendsFailed { .. }) => true,
-        (Some(RootFactor::Limit(_)), Cause::FallsBehind { .. } | Cause::HotGroup { .. }) => true,
-        _ => false,
-    }
+    matches!(
+        (&finding.factor, finding.cause),
+        (Some(RootFactor::LongCall { .. }), Cause::CallBlocksQueue { .. })
+            | (Some(RootFactor::SendPath { .. }), Cause::SendsFailed { .. })
+            | (Some(RootFactor::Limit(_)), Cause::FallsBehind { .. } | Cause::HotGroup { .. })
+    )
 }
 
-/// Returns the title of an finding with this factor, in English and in Chinese.
+/// Returns the title of a finding with this factor, in English and in Chinese.
 #[rustfmt::skip]
 pub(super) fn title(factor: &RootFactor) -> Option<(&'static str, &'static str)> {
     Some(match factor {

@@ -78,12 +78,12 @@ impl Speaker<'_> {
         self.locale.pick(", ", "，")
     }
 
-    /// Returns the heading of an finding, which names its cause.
+    /// Returns the heading of a finding, which names its cause.
     pub fn finding_title(&self, finding: &Finding) -> &'static str {
         titles::title(finding, self.locale)
     }
 
-    /// Returns the totals of an finding's symptoms over all consumer groups.
+    /// Returns the totals of a finding's symptoms over all consumer groups.
     pub(crate) fn finding_total(&self, finding: &Finding) -> Option<String> {
         let mut amounts = Vec::new();
         for kind in SymptomKind::ALL {
@@ -119,7 +119,7 @@ impl Speaker<'_> {
         resolve_plurals(format!("{} {}", number(total.into()), self.either(unit)))
     }
 
-    /// Describes the cause of an finding.
+    /// Describes the cause of a finding.
     pub fn finding_cause(&self, finding: &Finding) -> String {
         let cause = self.first_cause(finding);
         match finding.second_cause {
@@ -212,13 +212,13 @@ impl Speaker<'_> {
         self.two(cause, how.to_owned())
     }
 
-    /// Returns the sentences that describe one example of an finding, and its cause.
+    /// Returns the sentences that describe one example of a finding, and its cause.
     pub(crate) fn finding_example(&self, finding: &Finding) -> Vec<String> {
         let example = finding.example.iter().map(|one| self.example(one));
         example.chain([self.finding_cause(finding)]).collect()
     }
 
-    /// Returns a labelled line for each symptom of an finding, and one for its cause.
+    /// Returns a labelled line for each symptom of a finding, and one for its cause.
     pub fn finding_summary(&self, finding: &Finding) -> Vec<String> {
         let (text, page) = (ObservationText(self.locale), PageText(self.locale));
         let cause = self.finding_cause(finding);
@@ -232,7 +232,7 @@ impl Speaker<'_> {
         symptoms.chain([page.labelled(text.cause(), &cause)]).collect()
     }
 
-    /// Describes the replays that confirm the cause of an finding. `quoted` looks up source lines.
+    /// Describes the replays that confirm the cause of a finding. `quoted` looks up source lines.
     pub(crate) fn finding_checks(
         &self,
         finding: &Finding,
@@ -244,7 +244,7 @@ impl Speaker<'_> {
         finding.checks.iter().map(describe).collect()
     }
 
-    /// Returns a sentence if no remedy prevents the symptoms of an finding whose changes were replayed.
+    /// Returns a sentence if no remedy prevents the symptoms of a finding whose changes were replayed.
     pub(crate) fn no_remedy(&self, finding: &Finding) -> Option<String> {
         let text = FindingText(self.locale);
         let tried = match finding.ineffective.as_ref()?.len() {
@@ -387,7 +387,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// Formats the remedies of an finding, and adds them to those already `shown`.
+    /// Formats the remedies of a finding, and adds them to those already `shown`.
     pub(crate) fn remedies_lines<'r>(
         &self,
         finding: &'r Finding,

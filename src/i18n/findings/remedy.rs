@@ -74,7 +74,7 @@ pub(super) fn is_temporary(remedy: &Remedy) -> bool {
 }
 
 impl Speaker<'_> {
-    /// Describes a remedy of an finding.
+    /// Describes a remedy of a finding.
     pub fn remedy(&self, finding: &Finding, remedy: &Remedy) -> RemedyText {
         self.remedy_text(finding, remedy, Length::Full)
     }
@@ -216,7 +216,7 @@ impl Speaker<'_> {
         change
     }
 
-    /// Names those of an finding's remedies without which its offset reset would fail or be in vain.
+    /// Names those of a finding's remedies without which its offset reset would fail or be in vain.
     fn before_reset(&self, remedies: &[Remedy]) -> Option<String> {
         let text = FindingText(self.locale);
         let mut actions = Vec::new();

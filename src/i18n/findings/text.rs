@@ -1,7 +1,7 @@
-//! The labels and fixed sentences of an finding.
+//! The labels and fixed sentences of a finding.
 
 crate::catalogue! {
-    /// The parts of an finding.
+    /// The parts of a finding.
     FindingText;
     plain {
         why = "Why", "原因";

@@ -85,7 +85,7 @@ pub struct Plan {
     pub unaddressed: Option<Unaddressed>,
 }
 
-/// The reason why a plan does not address an finding.
+/// The reason why a plan does not address a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unaddressed {
     /// The failures ended and the retries succeeded, so no change is needed.

@@ -39,9 +39,9 @@ pub struct Diagnosis {
     /// The consumer groups whose traffic exceeds their capacity, though not steadily enough for the lag
     /// to be a symptom.
     pub overloads: Vec<(GroupId, Throughput)>,
-    /// The large backlogs, whether or not they are part of an finding.
+    /// The large backlogs, whether or not they are part of a finding.
     pub backlogs: Vec<Backlog>,
-    /// The cause of the longest stall, if that is too short to be an finding.
+    /// The cause of the longest stall, if that is too short to be a finding.
     pub pause: Option<Cause>,
     /// Circumstances that are no finding but may surprise, each with a message that it concerns.
     pub notes: Vec<(MsgId, Refinement)>,
@@ -178,13 +178,13 @@ pub(super) fn test_causes<'a>(
     blame::test_causes(measurement, buckets).into_iter().map(with_finding).unzip()
 }
 
-/// Returns the cause of the longest stall of a run in which no stall is an finding.
+/// Returns the cause of the longest stall of a run in which no stall is a finding.
 fn cause_of_pause(measurement: &Measurement<'_>) -> Option<Cause> {
     let stalls = measurement.occurrences.iter().filter(|one| one.is_stall());
     let longest = stalls.max_by_key(|one| one.duration_ms())?;
     let context = Context::new(&measurement.observer, Some(measurement.session));
 
-    // A cause that would have made the stall an finding was refuted by a replay.
+    // A cause that would have made the stall a finding was refuted by a replay.
     let refuted = rules::attribute(&context, longest);
     let listed = Occurrence { is_minor: false, ..longest.clone() };
     Some(rules::attribute_if(&context, &listed, &|found| Some(found) != refuted.as_ref())?.cause)
@@ -222,7 +222,7 @@ impl Diagnosis {
         preview(&diagnosis);
 
         (buckets, diagnosis.findings) = test_causes(measurement, buckets);
-        // A short stall is an finding only as long as it has a cause.
+        // A short stall is a finding only as long as it has a cause.
         if buckets.is_empty() {
             return Self::new(measurement, Vec::new());
         }
@@ -263,7 +263,7 @@ impl Diagnosis {
             let has_backlog = symptoms
                 .any(|one| one.kind == SymptomKind::GrowingLag && one.group == Some(tally.group));
             if !has_backlog && group.figures.peak_lag >= MIN_OVERLOAD_LAG {
-                // The failures of an finding need not go on with the traffic.
+                // The failures of a finding need not go on with the traffic.
                 let is_lasting = |limit: &Throughput| {
                     limit.is_overloaded() && (findings.is_empty() || !limit.is_limited_by_pauses())
                 };

@@ -85,7 +85,7 @@ fn first_in_queue(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option<
 /// Returns the worst finding of the message behind an explanation, as a [`Diagnosis`](super::Diagnosis)
 /// up to the explained time has it, with its remedies. `run` is the state of `session` at that time.
 ///
-/// A wait that is too short to be an finding so far gets the first remedy of its cause, without a replay.
+/// A wait that is too short to be a finding so far gets the first remedy of its cause, without a replay.
 pub fn finding_for(session: &Session, run: &Run<'_>, explanation: &Explanation) -> Option<Finding> {
     let subject = Subject::of(run, explanation)?;
     let now_ms = run.world.now_ms();
@@ -110,7 +110,7 @@ pub fn finding_for(session: &Session, run: &Run<'_>, explanation: &Explanation) 
 }
 
 /// Returns the remedy for a listener call that is far slower than usual and holds its queue at `at_ms`,
-/// whether or not it is an finding. Its change has not been replayed.
+/// whether or not it is a finding. Its change has not been replayed.
 pub fn slow_call_remedy(run: &Run<'_>, at_ms: Ms) -> Option<Remedy> {
     let observer = Observer::new(*run, at_ms.max(run.now_ms()));
     let (client, _) = slow_calls(&observer, at_ms).into_iter().next()?;

@@ -386,20 +386,20 @@ fn stops(session: &Session, group: GroupId) -> Option<Missing> {
 
 fn losses(session: &Session, group: GroupId) -> Option<Missing> {
     let world = session.world();
-    let has_stopped = |wanted: BrokerStop| {
+    let has_stopped = |is_wanted: fn(BrokerStop) -> bool| {
         past(session).any(|command| {
-            matches!(command, Command::StopBroker { how, .. } if *how == wanted)
+            matches!(command, Command::StopBroker { how, .. } if is_wanted(*how))
                 && stops_master(world, command)
         })
     };
-    if has_stopped(BrokerStop::DiskLoss) {
+    if has_stopped(BrokerStop::loses_files) {
         return Some(Missing::IntactDisk);
     }
 
     // The setting applies from a broker's start.
     let starts = session.facts().iter().filter(|r| matches!(r.fact, Fact::BrokerStarted { .. }));
     let mut starts = [0].into_iter().chain(starts.map(|record| record.at_ms));
-    if has_stopped(BrokerStop::PowerLoss)
+    if has_stopped(BrokerStop::is_host_failure)
         && !starts.all(|at_ms| world.shared.names.syncs_flush(at_ms))
     {
         return Some(Missing::SyncFlush);

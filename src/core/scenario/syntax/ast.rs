@@ -48,6 +48,7 @@ pub enum LineKind {
 
 /// A line that describes the lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(clippy::large_enum_variant, reason = "a line keeps it in a `Box`")]
 pub enum LessonLine {
     /// `show`
     Show(Show),

@@ -208,6 +208,22 @@ pub enum BrokerStop {
 }
 
 impl BrokerStop {
+    /// Whether the broker flushes its files and unregisters before it ends.
+    pub fn is_clean(self) -> bool {
+        match self {
+            Self::Clean => true,
+            Self::Crash | Self::PowerLoss | Self::DiskLoss => false,
+        }
+    }
+
+    /// Whether the broker loses all its files, flushed or not.
+    pub fn loses_files(self) -> bool {
+        match self {
+            Self::Clean | Self::Crash | Self::PowerLoss => false,
+            Self::DiskLoss => true,
+        }
+    }
+
     /// Whether the host fails, so that its connections stay half-open and data can be lost.
     pub fn is_host_failure(self) -> bool {
         match self {

@@ -86,7 +86,7 @@ impl World {
 
     pub(super) fn stop_broker(&mut self, name: Option<&str>, how: BrokerStop) -> Applied {
         let id = self.broker(name)?;
-        let (is_up, loses_disk) = (self.brokers[id.index()].up, how == BrokerStop::DiskLoss);
+        let (is_up, loses_disk) = (self.brokers[id.index()].up, how.loses_files());
         if !is_up && !loses_disk {
             return Err(Refusal::WrongState {
                 name: self.shared.names.brokers[id.index()].clone(),

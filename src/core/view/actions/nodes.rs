@@ -25,11 +25,7 @@ impl ActionCollector<'_, '_> {
             return self.add(ActionCategory::Mend, Command::StartBroker { broker: named });
         }
         for how in [BrokerStop::Crash, BrokerStop::PowerLoss, BrokerStop::Clean] {
-            let sort = if how == BrokerStop::Clean {
-                ActionCategory::Change
-            } else {
-                ActionCategory::Fault
-            };
+            let sort = if how.is_clean() { ActionCategory::Change } else { ActionCategory::Fault };
             self.add(sort, Command::StopBroker { broker: named.clone(), how });
         }
         let names = &world.shared.names;

@@ -5,7 +5,7 @@ use lockstep_scenario::{Planned, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, Label, MessageSpec};
-use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
+use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::scenario::{lang, Scenario};
@@ -137,7 +137,7 @@ impl Action {
             }
             Command::StartBroker { broker } => (Kind::Start, Node::Broker(broker.clone())),
             Command::StopBroker { broker, how } => {
-                let kind = if *how == BrokerStop::Clean { Kind::Stop } else { Kind::Crash };
+                let kind = if how.is_clean() { Kind::Stop } else { Kind::Crash };
                 (kind, Node::Broker(broker.clone()))
             }
             Command::ResetOffset { topic, queue, .. } => {

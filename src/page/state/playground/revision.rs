@@ -62,7 +62,7 @@ pub(crate) fn replacements(action: &Command) -> Vec<Command> {
                 .map(|how| Command::StopConsumer { name: name.clone(), how })
                 .into()
         }
-        Command::StopBroker { broker, how } if *how != BrokerStop::DiskLoss => {
+        Command::StopBroker { broker, how } if !how.loses_files() => {
             [BrokerStop::Clean, BrokerStop::Crash, BrokerStop::PowerLoss]
                 .map(|how| Command::StopBroker { broker: broker.clone(), how })
                 .into()

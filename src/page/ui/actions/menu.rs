@@ -70,7 +70,7 @@ pub(crate) fn Menu(props: &Props) -> Html {
     });
     let first = fault_targets
         .iter()
-        .position(|(on, _)| Some(*on) == default_target(frame, action_menu))
+        .position(|(on, _)| Some(*on) == default_target(frame))
         .unwrap_or(0);
     let place = chosen.unwrap_or(first);
     let sections = {
@@ -153,13 +153,10 @@ fn fault_targets(frame: &Frame, action_menu: &ActionMenu) -> Vec<(ActionTarget, 
 
 /// Returns the default fault target: the selected client or producer, the selected queue's broker,
 /// or else the first consumer on the diagram.
-fn default_target(frame: &Frame, action_menu: &ActionMenu) -> Option<ActionTarget> {
-    let selected = match action_menu.what {
-        _ => frame.selection,
-    };
+fn default_target(frame: &Frame) -> Option<ActionTarget> {
     let consumer =
         || frame.diagram.consumers.first().map(|c| ActionTarget::Subject(Subject::Client(c.id)));
-    match selected {
+    match frame.selection {
         Some(Subject::Queue(queue)) => Some(ActionTarget::Broker(queue.broker)),
         Some(subject @ (Subject::Client(_) | Subject::Producer(_))) => {
             Some(ActionTarget::Subject(subject))

@@ -12,7 +12,7 @@ use crate::diagnose::grouping::{bucket_key, Bucket};
 use crate::diagnose::{Cause, SymptomKind};
 use crate::measure::Measurement;
 
-/// Another cause that brings about some occurrences of an finding on its own.
+/// Another cause that brings about some occurrences of a finding on its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SecondCause {
     /// The cause, as it appears in a replay without the first.

@@ -5,7 +5,6 @@ use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
-use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::property::Property;
@@ -37,9 +36,8 @@ impl Scope<'_> {
                 &|c| matches!(c, Command::ResetOffset { group, .. } if self.has_group(group)),
             ),
             Cause::DiskLost { .. } => {
-                let loses = |c: &Command| {
-                    matches!(c, Command::StopBroker { how: BrokerStop::DiskLoss, .. })
-                };
+                let loses =
+                    |c: &Command| matches!(c, Command::StopBroker { how, .. } if how.loses_files());
                 [remove(&loses), self.without_faults()].concat()
             }
             Cause::ClockSkew { .. } => remove(&|c| matches!(c, Command::SetClock { .. })),

@@ -1,4 +1,4 @@
-//! Finds the remedies of an finding and the checks of its cause, each verified by replaying the run.
+//! Finds the remedies of a finding and the checks of its cause, each verified by replaying the run.
 
 mod bad_consumers;
 mod broker_changes;
@@ -73,7 +73,7 @@ impl RemedyKind {
     }
 }
 
-/// The parts of a run that an finding affects, to all of which a change applies.
+/// The parts of a run that a finding affects, to all of which a change applies.
 struct Scope<'a> {
     observer: &'a Observer<'a>,
     run: &'a Run<'a>,

@@ -189,7 +189,7 @@ impl Outcome {
         self.findings.iter().find(|(of, _)| *of == key).map(|(_, weights)| &weights[..])
     }
 
-    /// Returns the number of times that a message overtakes another because of an finding.
+    /// Returns the number of times that a message overtakes another because of a finding.
     pub(super) fn disorder(&self, key: Key) -> i64 {
         get(self.finding(key).unwrap_or_default(), SymptomKind::Reordered)
     }
@@ -324,7 +324,7 @@ impl Outcome {
         self.findings.iter().any(|(_, weights)| !weights.is_empty())
     }
 
-    /// Whether this run has an finding that `other` lacks.
+    /// Whether this run has a finding that `other` lacks.
     pub(super) fn has_other_finding_than(&self, other: &Self) -> bool {
         self.findings.iter().any(|(key, _)| other.finding(*key).is_none())
     }
@@ -339,7 +339,7 @@ impl Outcome {
         self.findings.iter().map(|(_, weights)| get(weights, kind)).sum()
     }
 
-    /// Returns the share of an finding that remains in `after`, in percent, if the change helped.
+    /// Returns the share of a finding that remains in `after`, in percent, if the change helped.
     /// A check must halve the finding.
     pub(super) fn remaining(&self, key: Key, after: &Self, is_remedy: bool) -> Option<i64> {
         let own = self.finding(key)?;

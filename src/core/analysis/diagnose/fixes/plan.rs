@@ -41,7 +41,7 @@ impl Options {
         });
         let mut options =
             Self { key: finding.key, singles, parts: Vec::new(), is_about_order, is_severe };
-        // An finding without a symptom has nothing that a plan could be measured by.
+        // A finding without a symptom has nothing that a plan could be measured by.
         if finding.symptoms.is_empty() && finding.still_out_of_order.is_none() {
             options.singles.retain(|remedy| {
                 matches!(remedy.kind, RemedyKind::SendTimeout | RemedyKind::AnswerChecks)
@@ -123,7 +123,7 @@ impl Verifier<'_> {
         (diagnosis.recommended, diagnosis.after) = (changes, Some(after.summary.clone()));
     }
 
-    /// Returns the index of an finding's first remedy against its cause, unless the steps remove that.
+    /// Returns the index of a finding's first remedy against its cause, unless the steps remove that.
     fn open_remedy(&mut self, finding: &Finding, steps: &[Remedy]) -> Option<usize> {
         let is_lasting = |one: &Remedy| one.kind.removes_cause() && !one.is_temporary_limit();
         let first = finding.remedies.iter().position(is_lasting)?;
@@ -244,7 +244,7 @@ impl Verifier<'_> {
         }
     }
 
-    /// Returns the steps, whose run has this outcome, with the best harmless option for an finding.
+    /// Returns the steps, whose run has this outcome, with the best harmless option for a finding.
     fn address(
         &mut self,
         steps: &[Remedy],
@@ -298,7 +298,7 @@ impl Verifier<'_> {
         None
     }
 
-    /// Returns the fewest parts that together remove an finding.
+    /// Returns the fewest parts that together remove a finding.
     fn combination(&mut self, options: &Options) -> Option<Vec<Remedy>> {
         let mut parts: Vec<Remedy> = Vec::new();
         for part in &options.parts {
@@ -366,7 +366,7 @@ impl Verifier<'_> {
     }
 }
 
-/// Whether the worst kind of symptom that differs is rarer in `after` or, if none differs, an finding
+/// Whether the worst kind of symptom that differs is rarer in `after` or, if none differs, a finding
 /// is gone. A dead letter is no loss if it releases the messages behind it.
 pub(super) fn is_better(before: &Outcome, after: &Outcome) -> bool {
     let gives_up = after.total(SymptomKind::Failing) < before.total(SymptomKind::Failing);
@@ -456,7 +456,7 @@ fn drop_contradictions(findings: &mut [Finding], steps: &[Remedy]) {
     }
 }
 
-/// Returns why no remedy of an finding is in the plan; `None` if it has no symptom to measure one by.
+/// Returns why no remedy of a finding is in the plan; `None` if it has no symptom to measure one by.
 fn why_unaddressed(finding: &Finding) -> Option<Unaddressed> {
     let has = |is_it: fn(&Remedy) -> bool| finding.remedies.iter().any(is_it);
 

@@ -1,4 +1,4 @@
-//! Decides whether a replayed change helps with an finding.
+//! Decides whether a replayed change helps with a finding.
 
 use super::outcome::Outcome;
 use crate::diagnose::{Key, RemedyKind, SymptomKind};
@@ -16,7 +16,7 @@ pub(super) enum Rejection {
 }
 
 impl Outcome {
-    /// Returns the share of an finding that remains in `after`, in percent. `kind` is `None` for checks.
+    /// Returns the share of a finding that remains in `after`, in percent. `kind` is `None` for checks.
     pub(super) fn verdict(
         &self,
         key: Key,

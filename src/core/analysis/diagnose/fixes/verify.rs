@@ -192,7 +192,7 @@ impl<'a> Verifier<'a> {
         outcome
     }
 
-    /// Returns the first variant that removes an finding, or else the one that helps most. `kind` is
+    /// Returns the first variant that removes a finding, or else the one that helps most. `kind` is
     /// `None` for checks.
     fn best(
         &mut self,
@@ -218,7 +218,7 @@ impl<'a> Verifier<'a> {
         best.map(|(_, variant)| variant)
     }
 
-    /// Adds the remedies and checks of an finding, and returns its options for the plan.
+    /// Adds the remedies and checks of a finding, and returns its options for the plan.
     pub(in crate::diagnose) fn complete(
         &mut self,
         finding: &mut Finding,
@@ -368,7 +368,7 @@ impl<'a> Verifier<'a> {
         finding.checks.extend(check.map(|(_, change, _)| change));
     }
 
-    /// Names the bad consumer behind an finding, if its repair helps, and returns that repair.
+    /// Names the bad consumer behind a finding, if its repair helps, and returns that repair.
     fn repair_of_consumer(&mut self, scope: &Scope<'_>, finding: &mut Finding) -> Option<Remedy> {
         // A faster consumer escapes a power failure only by chance.
         if finding.advice == Some(Missing::SyncFlush) {
@@ -574,7 +574,7 @@ impl Scope<'_> {
     }
 }
 
-/// Names the fault that an finding's check removes, unless the finding began well before it.
+/// Names the fault that a finding's check removes, unless the finding began well before it.
 fn blame_checked_fault(scope: &Scope<'_>, bucket: &Bucket<'_>, finding: &mut Finding) {
     let [Change::Without(commands)] = &finding.checks[..] else { return };
     let starts = commands.iter().map(|index| scope.run.journal[*index as usize].0);

@@ -42,7 +42,7 @@ impl Harm {
         self.is_like(symptom.kind, symptom.group) && symptom.messages.contains(&self.msg)
     }
 
-    /// Describes an finding by an example of this kind of harm.
+    /// Describes a finding by an example of this kind of harm.
     pub fn as_example_of(&self, finding: Finding) -> Finding {
         self.kinds.iter().fold(finding, |finding, kind| finding.showing(*kind))
     }

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, Party};
 use lockstep_sim::protocol::command::{Command, GroupSetting};
-use lockstep_sim::protocol::fact::{BrokerStop, Fact, StopKind};
+use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
@@ -374,7 +374,7 @@ fn stale_order_info(stalled: &Stalled<'_>) -> Option<Attribution> {
     let (up, _) = observer.incidents(0, stalled.until).rfind(
         |(_, fact)| matches!(*fact, Fact::BrokerStarted { broker: own, .. } if own == broker),
     )?;
-    let (crashed, _) = observer.incidents(0, up).rfind(|(_, fact)| matches!(*fact, Fact::BrokerStopped { broker: of, how } if of == broker && how != BrokerStop::Clean))?;
+    let (crashed, _) = observer.incidents(0, up).rfind(|(_, fact)| matches!(*fact, Fact::BrokerStopped { broker: of, how } if of == broker && !how.is_clean()))?;
     let since = observer.first_at(
         observer.at_ms(crashed) - observer.run.world.shared.model.flush_order_info_interval_ms,
     );
@@ -494,15 +494,14 @@ fn long_call(stalled: &Stalled<'_>) -> Option<Attribution> {
             let history = observer.history(held, Some(stall.group));
             let from_ms = observer.at_ms(history.first_copy()?.0.max(call.start));
             let until_ms = observer.end_ms(history.calls.first().map(|call| call.start));
-            let problem = Cause::Slow {
+            Cause::Slow {
                 client,
                 msg: stall.msg,
                 took_ms: observer.duration_ms(call),
                 runs: observer.is_running(call),
                 waited: held,
                 waited_ms: until_ms.min(end_ms(call)) - from_ms,
-            };
-            problem
+            }
         }
         _ => Cause::CallBlocksQueue { client },
     };

@@ -3,9 +3,7 @@
 use lockstep_sim::base::ids::{ClientId, Ms, Party};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{
-    BrokerStop, DropReason, Fact, GrantKind, ResetHow, StopKind, StoredKind,
-};
+use lockstep_sim::protocol::fact::{DropReason, Fact, GrantKind, ResetHow, StopKind, StoredKind};
 use lockstep_sim::protocol::pop::{ActKind, PopFact};
 
 use super::{Attribution, Case, Cause, Symptom};
@@ -348,7 +346,7 @@ pub(super) fn crash(case: &Case<'_>) -> Option<Attribution> {
                 Cause::ConsumerCrashed { client }
             }
             Fact::BrokerStopped { broker, how }
-                if how != BrokerStop::Clean
+                if !how.is_clean()
                     && broker == first.queue.broker
                     && !case.is_progress_void(index) =>
             {
@@ -372,7 +370,7 @@ pub(super) fn unreachable(case: &Case<'_>) -> Option<Attribution> {
     }
     let crashed = |broker| {
         let mut stops = observer.incidents(observer.first_at(period.from_ms), period.fact + 1);
-        stops.any(|(_, fact)| matches!(fact, Fact::BrokerStopped { broker: of, how } if of == broker && how != BrokerStop::Clean))
+        stops.any(|(_, fact)| matches!(fact, Fact::BrokerStopped { broker: of, how } if of == broker && !how.is_clean()))
     };
     let cause = match by {
         Held::Down { party: Party::Broker(broker) } if crashed(broker) => {

@@ -294,11 +294,11 @@ impl Broker {
     /// Stops the broker and discards its in-memory state. A graceful stop persists its files first.
     /// A power loss leaves the first `kept` records.
     pub(crate) fn stop(&mut self, shared: &mut Shared, how: BrokerStop, kept: u32) {
-        if how == BrokerStop::Clean {
+        if how.is_clean() {
             self.write_offsets();
             self.delay.persisted = self.delay.cursors.clone();
         }
-        self.stop_ops(shared, how == BrokerStop::Clean);
+        self.stop_ops(shared, how.is_clean());
         shared.fact(Fact::BrokerStopped { broker: self.id, how });
         self.stopped = Some(how);
         for HeldPull { pull, .. } in std::mem::take(&mut self.holds) {

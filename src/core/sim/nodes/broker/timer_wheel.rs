@@ -139,7 +139,7 @@ impl Broker {
     pub(super) fn stop_wheel(&mut self, shared: &Shared, how: BrokerStop) {
         let flushed_ms = self.wheel_flushed_ms(shared);
         let WheelState { recent, .. } = std::mem::take(&mut self.delay.wheel_state);
-        if how == BrokerStop::Clean {
+        if how.is_clean() {
             return;
         }
         let again = recent.into_iter().filter(|(at_ms, ..)| *at_ms >= flushed_ms);

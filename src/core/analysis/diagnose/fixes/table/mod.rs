@@ -124,7 +124,7 @@ impl Scope<'_> {
         later.any(|(_, other)| commands.iter().any(|own| is_same_setting(own, other)))
     }
 
-    /// Returns the candidates for the examples of an finding, one of each kind.
+    /// Returns the candidates for the examples of a finding, one of each kind.
     pub(super) fn candidates(&self, examples: &[Attribution]) -> Vec<Candidate> {
         let mut all = Vec::from_iter(self.crash_loop.map(|_| Kind::InvestigateCrashes.as_advice()));
         if !self.subscriptions_differ() {

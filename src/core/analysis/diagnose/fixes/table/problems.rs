@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
-use lockstep_sim::protocol::fact::{BrokerStop, Decision, DeleteReason, Fact, SendFailure};
+use lockstep_sim::protocol::fact::{Decision, DeleteReason, Fact, SendFailure};
 
 use super::{shorter_lease, upgrade, SHORT_CALL_MS};
 use crate::counterfactual;
@@ -101,7 +101,7 @@ impl Scope<'_> {
     fn is_maintenance(&self, by: Held) -> bool {
         let Held::Down { party: Party::Broker(master) } = by else { return false };
         let has_crashed = self.observer.incidents(0, u32::MAX).any(|(_, fact)| {
-            matches!(fact, Fact::BrokerStopped { broker, how } if broker == master && how != BrokerStop::Clean)
+            matches!(fact, Fact::BrokerStopped { broker, how } if broker == master && !how.is_clean())
         });
         !has_crashed && self.run.world.masters().count() > 1
     }

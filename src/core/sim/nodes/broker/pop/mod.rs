@@ -176,7 +176,7 @@ impl Broker {
 
     /// Fails the parked receives on a broker stop; a graceful stop also persists the order info.
     pub(super) fn stop_pop(&mut self, shared: &mut Shared, how: BrokerStop) {
-        if how == BrokerStop::Clean && !self.pop.order.is_empty() {
+        if how.is_clean() && !self.pop.order.is_empty() {
             self.save_order(shared);
         }
         for request in self.pop.polls.take_all() {
