@@ -59,8 +59,8 @@ pub fn solution_with(source: &str, replacement: &str) -> Option<String> {
 /// # Errors
 /// Returns an error if the hint has no instruction, or one that is ambiguous in this source.
 pub fn apply_hint(source: &str, hint: &str) -> Result<String, HintError> {
-    let lines = parse(&normalize(source)).scenario.lines;
-    let lines = lines.iter().map(|line| (line.text.clone(), is_editable(line))).collect();
+    let scenario = parse(&normalize(source)).scenario;
+    let lines = scenario.lines.iter().map(|line| (line.text.clone(), is_editable(line))).collect();
     let mut edit = Edit { lines, scope: None, place: None, old: None };
     let pieces: Vec<&str> = hint.split('`').collect();
     let mut last = None;
@@ -76,20 +76,20 @@ pub fn apply_hint(source: &str, hint: &str) -> Result<String, HintError> {
         return Err(HintError("the hint names no line".to_owned()));
     }
     let edited: String = edit.lines.iter().flat_map(|(line, _)| [line, "\n"]).collect();
-    Ok(if format(source) == source { format(&edited) } else { edited })
+    Ok(if scenario.format() == source { format(&edited) } else { edited })
 }
 
 /// Replaces a text in every statement that has it, however the statement is aligned. Returns `None`
 /// if none has it, or if the result is invalid.
 pub(crate) fn replace_in_statements(source: &str, old: &str, new: &str) -> Option<String> {
-    let lines = parse(&normalize(source)).scenario.lines;
+    let scenario = parse(&normalize(source)).scenario;
     let has_text = |line: &Line| is_editable(line) && bare(&line.text).contains(old);
-    if old.is_empty() || !lines.iter().any(has_text) {
+    if old.is_empty() || !scenario.lines.iter().any(has_text) {
         return None;
     }
 
     let mut edited = String::new();
-    for line in &lines {
+    for line in &scenario.lines {
         if has_text(line) {
             edited += &bare(&line.text).replace(old, new);
         } else {
@@ -99,7 +99,7 @@ pub(crate) fn replace_in_statements(source: &str, old: &str, new: &str) -> Optio
     }
 
     load(&edited).ok()?;
-    Some(if format(source) == source { format(&edited) } else { edited })
+    Some(if scenario.format() == source { format(&edited) } else { edited })
 }
 
 /// Whether a line is scenario syntax rather than prose.

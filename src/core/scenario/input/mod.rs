@@ -29,7 +29,7 @@ use crate::diagnostic::Fix;
 use crate::syntax::allow::is_allow;
 use crate::syntax::annotation::after_keyword;
 use crate::syntax::display::{subject_colon, Keyword};
-use crate::syntax::lex::lex;
+use crate::syntax::lex::{content_end, lex};
 use crate::syntax::names::Declared;
 use crate::syntax::parse::{block, is_fence, too_large};
 use crate::syntax::prose::{first_word, when_start, PROSE};
@@ -236,7 +236,7 @@ fn respell_heads(
 
 /// Finds the `when` of a goal in any case, and returns the offset after it.
 fn condition_start(line: &mut Respelled) -> Option<usize> {
-    let content = &line.text()[..lex(line.text(), true).content_end];
+    let content = &line.text()[..content_end(line.text(), true)];
     let at = when_start(content).or_else(|| when_start(&content.to_ascii_lowercase()))?;
     line.replace(at..at + "when".len(), "when");
     Some(at + "when".len())

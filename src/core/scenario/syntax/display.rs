@@ -6,7 +6,7 @@ use lockstep_sim::protocol::command::Label;
 use super::allow::{allow, ALLOW};
 use super::annotation::after_keyword;
 use super::cursor::Cursor;
-use super::lex::{is_blank, lex};
+use super::lex::{content_end, is_blank, lex};
 use super::prose::{content, first_word, join, width};
 use super::slot::slot;
 use super::span::{Name, SourceLine, Span, Spanned};
@@ -208,7 +208,7 @@ fn texts(
     from: usize,
     rest: &[SourceLine<'_>],
 ) -> Result<Vec<String>, Box<Diagnostic>> {
-    let end = lex(place.text, true).content_end.max(from);
+    let end = content_end(place.text, true).max(from);
     let first = place.text[from..end].trim_start_matches(is_blank);
     let span = place.span(end - first.len(), end);
     let whole = rest.iter().fold(first.to_owned(), |text, line| join(text, content(line.text)));

@@ -3,8 +3,7 @@
 use winnow::combinator::{alt, delimited, repeat};
 use winnow::error::EmptyError;
 use winnow::prelude::*;
-use winnow::stream::{LocatingSlice, Location};
-use winnow::token::{any, one_of, take_while};
+use winnow::token::{any, one_of};
 
 /// Whether `c` is whitespace or the byte order mark that some editors add.
 pub(crate) fn is_blank(c: char) -> bool {
@@ -73,23 +72,21 @@ pub(crate) struct Lexed<'a> {
 pub(crate) fn lex(line: &str, prose: bool) -> Lexed<'_> {
     let comment = comment_start(line, prose);
     let content = &line[..comment.unwrap_or(line.len())];
-    let mut input = LocatingSlice::new(content);
-    let tokens = repeat(0.., token)
-        .fold(
-            Vec::new,
-            |mut tokens: Vec<Token<'_>>, (kind, range): (TokenKind, std::ops::Range<usize>)| {
-                tokens.push(Token {
-                    raw: &content[range.clone()],
-                    kind,
-                    start: range.start,
-                    end: range.end,
-                });
-                tokens
-            },
-        )
-        .parse_next(&mut input)
-        .unwrap_or_default();
+
+    let mut tokens = Vec::new();
+    let mut rest = content.trim_start_matches(is_blank);
+    while !rest.is_empty() {
+        let (kind, length) = token(rest);
+        let start = content.len() - rest.len();
+        tokens.push(Token { raw: &rest[..length], kind, start, end: start + length });
+        rest = rest[length..].trim_start_matches(is_blank);
+    }
     Lexed { tokens, comment, content_end: content.trim_end_matches(is_blank).len() }
+}
+
+/// Returns the [end of a line's content](Lexed::content_end) without tokenizing it.
+pub(crate) fn content_end(line: &str, prose: bool) -> usize {
+    line[..comment_start(line, prose).unwrap_or(line.len())].trim_end_matches(is_blank).len()
 }
 
 /// Returns the byte offset of the `#` that starts a comment: at the start of the line or after
@@ -120,30 +117,26 @@ pub(crate) fn comment_start(line: &str, prose: bool) -> Option<usize> {
     None
 }
 
-type Input<'a> = LocatingSlice<&'a str>;
-
-/// Skips whitespace and parses one token. The range excludes the whitespace.
-fn token(input: &mut Input<'_>) -> Result<(TokenKind, std::ops::Range<usize>), EmptyError> {
-    take_while(0.., is_blank).parse_next(input)?;
-    let start = input.current_token_start();
-    let kind = alt((','.value(TokenKind::Comma), quoted, unclosed, word)).parse_next(input)?;
-    Ok((kind, start..input.previous_token_end()))
+/// Returns the kind and the length of the token that starts a text.
+fn token(text: &str) -> (TokenKind, usize) {
+    match text.as_bytes().first() {
+        Some(b',') => (TokenKind::Comma, 1),
+        Some(b'"') => match quoted.parse_peek(text) {
+            Ok((rest, kind)) => (kind, text.len() - rest.len()),
+            Err(EmptyError) => (TokenKind::Unclosed, text.len()),
+        },
+        _ => (TokenKind::Word, text.find(ends_word).unwrap_or(text.len())),
+    }
 }
 
-fn word(input: &mut Input<'_>) -> Result<TokenKind, EmptyError> {
-    take_while(1.., |c: char| !is_blank(c) && c != ',' && c != '"')
-        .value(TokenKind::Word)
-        .parse_next(input)
+pub(crate) fn ends_word(c: char) -> bool {
+    is_blank(c) || c == ',' || c == '"'
 }
 
-fn quoted(input: &mut Input<'_>) -> Result<TokenKind, EmptyError> {
+fn quoted(input: &mut &str) -> Result<TokenKind, EmptyError> {
     let escaped = ('\\', one_of(['"', '\\'])).map(|(_, c)| c);
     let plain = any.verify(|c: &char| *c != '"' && *c != '\\');
     delimited('"', repeat(0.., alt((escaped, plain))), '"').map(TokenKind::Quoted).parse_next(input)
-}
-
-fn unclosed(input: &mut Input<'_>) -> Result<TokenKind, EmptyError> {
-    ('"', winnow::token::rest).value(TokenKind::Unclosed).parse_next(input)
 }
 
 /// Returns a name as scenario source, quoted if it would not parse back as a single word.
@@ -151,7 +144,7 @@ pub fn quote(name: &str) -> String {
     let plain = !name.is_empty()
         && !name.starts_with('#')
         && crate::input::is_canonical(name)
-        && !name.contains(|c: char| is_blank(c) || c.is_control() || c == ',' || c == '"');
+        && !name.contains(|c: char| ends_word(c) || c.is_control());
     if plain {
         return name.to_owned();
     }

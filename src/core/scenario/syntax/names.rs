@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::lex::{lex, Token};
+use super::prose::is_prose;
 use super::slot::NameKind;
 use super::span::SourceLine;
 use super::value::{label_range, queue_id};
@@ -47,7 +48,7 @@ impl Declared {
         for (name, kind) in BUILT_IN_NODES {
             declared.add(name, kind);
         }
-        for place in lines {
+        for place in lines.filter(|place| !is_prose(place.text)) {
             let lexed = lex(place.text, false);
             let words: Vec<&str> = lexed.tokens.iter().filter_map(Token::text).collect();
             let sentence = match words.as_slice() {

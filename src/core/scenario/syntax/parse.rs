@@ -4,9 +4,9 @@ use super::allow::is_allow;
 use super::annotation::{after_keyword, ANNOTATIONS, CODE, KEYWORDS, PRACTICE};
 use super::ast::{LessonLine, Line, LineKind, Scenario, Statement};
 use super::display::{display, translation, Keyword};
-use super::lex::is_blank;
+use super::lex::{content_end, is_blank};
 use super::names::Declared;
-use super::prose::{content, first_word, join, lex_statement, question, PROSE};
+use super::prose::{content, first_word, is_prose, join, lex_statement, question, PROSE};
 use super::show::{is_show, show};
 use super::span::{split, Eol, SourceLine, Span, Spanned};
 use super::statement::{captures, statement};
@@ -84,7 +84,7 @@ fn line(place: SourceLine<'_>, eol: Eol, kind: LineKind) -> Line {
 
 /// Reports the first control character outside the comment. Tabs count as whitespace.
 fn control_character(place: SourceLine<'_>) -> Option<Box<Diagnostic>> {
-    let content = &place.text[..lex_statement(place.text).content_end];
+    let content = &place.text[..content_end(place.text, is_prose(place.text))];
     // Skip surrounding whitespace, which includes stray carriage returns.
     let begin = content.len() - content.trim_start_matches(is_blank).len();
     let mut chars = content.char_indices().skip_while(|(at, _)| *at < begin);
@@ -155,7 +155,7 @@ impl Reader {
         let Some(((place, _), rest)) = block.split_first() else { return };
         let kind = if is_empty(place.text) {
             LineKind::Blank
-        } else if lex_statement(place.text).tokens.is_empty() || is_fence(place.text) {
+        } else if content_end(place.text, false) == 0 || is_fence(place.text) {
             LineKind::Comment
         } else if self.is_annotation(first_word(place.text)) {
             self.annotation(*place, rest)

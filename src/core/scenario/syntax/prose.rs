@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::Ms;
 
 use super::ast::{Question, Statement};
-use super::lex::{is_blank, lex, Lexed};
+use super::lex::{content_end, ends_word, is_blank, lex, Lexed};
 use super::span::Span;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 
@@ -40,17 +40,22 @@ pub(crate) const QUESTION_END: &str = "||";
 /// Returns the first word of a line.
 pub(crate) fn first_word(line: &str) -> &str {
     let trimmed = line.trim_start_matches(is_blank);
-    trimmed.split(|c: char| is_blank(c) || c == ',' || c == '"').next().unwrap_or_default()
+    trimmed.split(ends_word).next().unwrap_or_default()
 }
 
-/// Tokenizes a line, using the prose rules if its keyword is in [`PROSE`].
+/// Whether a line's keyword is in [`PROSE`].
+pub(crate) fn is_prose(line: &str) -> bool {
+    PROSE.contains(&first_word(line))
+}
+
+/// Tokenizes a line, using the prose rules if it [is prose](is_prose).
 pub(crate) fn lex_statement(line: &str) -> Lexed<'_> {
-    lex(line, PROSE.contains(&first_word(line)))
+    lex(line, is_prose(line))
 }
 
 /// Returns the text of a continuation line, without indentation and comment.
 pub(crate) fn content(line: &str) -> &str {
-    line[..lex(line, true).content_end].trim_matches(is_blank)
+    line[..content_end(line, true)].trim_matches(is_blank)
 }
 
 /// Joins two pieces of prose with a space, except between Chinese characters.

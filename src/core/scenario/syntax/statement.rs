@@ -9,7 +9,7 @@ use super::ast::Statement;
 use super::captures::{Capture, Captures, Value};
 use super::condition::Condition;
 use super::grammar::{Compiled, Grammar, Make};
-use super::lex::{is_blank, lex, Lexed, Token, TokenKind};
+use super::lex::{content_end, is_blank, lex, Lexed, Token, TokenKind};
 use super::matcher::{Matcher, Misses, Step, Tokens};
 use super::names::Declared;
 use super::prose::{ask, content, first_word, join, lex_statement, when_start, PROSE};
@@ -298,7 +298,7 @@ fn goal(
     rest: &[SourceLine<'_>],
 ) -> Result<Box<Statement>, Box<Diagnostic>> {
     let last = rest.last().copied().unwrap_or(place);
-    let end = lex(last.text, true).content_end;
+    let end = content_end(last.text, true);
     let missing = || Diagnostic::boxed(last.span(end, end), DiagnosticKind::GoalWithoutWhen);
     let when = when_start(&last.text[..end]).ok_or_else(missing)?;
     let from = when + "when".len();

@@ -5,7 +5,7 @@ use crate::input::characters::is_invisible;
 use crate::input::line_breaks::is_soft_break;
 use crate::input::normalize;
 use crate::syntax::ast::{LineKind, Scenario, Statement};
-use crate::syntax::lex::{is_blank, lex};
+use crate::syntax::lex::{content_end, is_blank};
 use crate::syntax::parse::parse;
 use crate::syntax::span::Span;
 
@@ -22,7 +22,7 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
         }
     }
     for (line, ..) in actions(scenario) {
-        let content = &line.text[..lex(line.text, false).content_end];
+        let content = &line.text[..content_end(line.text, false)];
         // U+200D joins the parts of an emoji.
         let mut chars = content.char_indices().filter(|(_, c)| *c != '\u{200d}');
         if let Some((at, c)) = chars.find(|(_, c)| is_invisible(*c)) {

@@ -68,10 +68,8 @@ pub(crate) fn Menu(props: &Props) -> Html {
     let fault_targets = use_memo((*action_menu, frame.generation, frame.event), |_| {
         fault_targets(frame, action_menu)
     });
-    let first = fault_targets
-        .iter()
-        .position(|(on, _)| Some(*on) == default_target(frame))
-        .unwrap_or(0);
+    let first =
+        fault_targets.iter().position(|(on, _)| Some(*on) == default_target(frame)).unwrap_or(0);
     let place = chosen.unwrap_or(first);
     let sections = {
         let on = fault_targets.get(place).map(|(on, _)| *on).filter(|_| general);
