@@ -595,7 +595,7 @@ impl Speaker<'_> {
             }
             Cause::TransactionMismatch { msg, .. } => causes.wrongly_committed(&self.msg(msg)),
             Cause::InjectedFault => causes.injected_fault().to_owned(),
-            _ => causes.unknown().to_owned(),
+            Cause::Unknown => causes.unknown().to_owned(),
         }
     }
 
