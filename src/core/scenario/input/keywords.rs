@@ -63,7 +63,7 @@ pub(super) fn respell_head(line: &mut Respelled) {
     let start = text.len() - text.trim_start_matches(is_blank).len();
     let end = text[start..].find(is_blank).map_or(text.len(), |at| start + at);
     let word = folded(&text[start..end]).to_ascii_lowercase();
-    // A released scenario may have a node named `Allow`.
+    // A node may be named `Allow`.
     let is_name = word == ALLOW && !starts_controls(&text[end..]);
     if let Some(head) = heads().find(|head| *head == word && !is_name) {
         line.replace(start..end, head);

@@ -149,7 +149,7 @@ impl Draft {
     pub(crate) fn restored(mut self) -> Self {
         let Some((_, stored)) = self.stored() else { return self };
         if stored.source == self.source {
-            // A draft of an earlier release has its names in its body.
+            // A stored draft without `names` has them in its body.
             if stored.names.is_empty() {
                 return Self { names: self.names, body: self.body, ..stored };
             }

@@ -18,7 +18,7 @@ impl Track {
     }
 
     fn print_with(&self, known: &[(&str, Self)]) -> String {
-        // The lowest version that can hold the track, so that earlier releases open it if they can.
+        // The lowest version that can hold the track. Storage keys and addresses hash this text.
         let version = self.items.iter().map(version_of).max().unwrap_or(VERSION);
         let mut lines = vec![format!("track {version}")];
         if !self.title.en.is_empty() {
