@@ -11,12 +11,12 @@ use super::track::Track;
 use crate::i18n::Locale;
 
 /// Checks a track file.
-pub(crate) fn track(data: &[u8]) {
+pub fn track(data: &[u8]) {
     round_trip(data, Track::parse, Track::print);
 }
 
 /// Checks a progress file, and that importing it twice changes nothing.
-pub(crate) fn progress(data: &[u8]) {
+pub fn progress(data: &[u8]) {
     if let Some(results) = round_trip(data, Results::parse, Results::print) {
         let mut twice = results.clone();
         twice.merge(&results);

@@ -10,7 +10,8 @@ pub(crate) mod course;
 pub(crate) mod draft;
 pub(crate) mod format;
 #[cfg(all(any(test, fuzzing), not(target_arch = "wasm32")))]
-pub(crate) mod fuzz;
+#[cfg_attr(not(fuzzing), allow(unreachable_pub, reason = "only the fuzzer imports it"))]
+pub mod fuzz;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod joined;
 pub(crate) mod order_conditions;
