@@ -23,7 +23,7 @@ pub struct Collateral {
     pub others: u32,
     /// Number of distinct other message groups.
     pub other_groups: u32,
-    /// Whether the count stopped at [`MAX_BEHIND`] entries.
+    /// Whether the count stopped at `MAX_BEHIND` entries.
     pub more: bool,
 }
 

@@ -1,5 +1,5 @@
 //! Events in the event queue: commands, packet arrivals and timers. Events with the same timestamp
-//! run in the order given by [`Event::place`].
+//! run in the order given by `Event::place`.
 
 use std::rc::Rc;
 
@@ -507,7 +507,7 @@ impl ClientTimer {
     }
 }
 
-/// Priority among events with the same timestamp: class first, then rank. See [`Event::place`].
+/// Priority among events with the same timestamp: class first, then rank. See `Event::place`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct EventPriority(pub u32);
 

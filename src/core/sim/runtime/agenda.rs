@@ -1,6 +1,6 @@
-//! The event queue, ordered by time and then by [`EventPriority`].
+//! The event queue, ordered by time and then by `EventPriority`.
 //!
-//! Events with the same timestamp run class by class (see [`Event::place`]). An event scheduled for
+//! Events with the same timestamp run class by class (see `Event::place`). An event scheduled for
 //! the current time in a class that has already run waits for the next pass. Events of equal
 //! priority run in scheduling order.
 

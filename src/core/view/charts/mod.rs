@@ -1,5 +1,5 @@
 //! Charts of a run for one consumer group: lag, latency, throughput, queue time and load. A line
-//! has at most [`MAX_POINTS`] points, however long the run is.
+//! has at most `MAX_POINTS` points, however long the run is.
 
 mod buckets;
 mod figures;

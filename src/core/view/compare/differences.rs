@@ -107,7 +107,7 @@ pub struct OrderRow {
 /// Differences between the runs at their current positions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Differences {
-    /// Differing messages, most severe first; at most [`MAX_ROWS`].
+    /// Differing messages, most severe first; at most `MAX_ROWS`.
     pub rows: Vec<Difference>,
     /// Number of further differing messages.
     pub more: usize,

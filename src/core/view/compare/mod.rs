@@ -4,7 +4,7 @@
 //! The facts about one entity form a *strand*. The entities are a message being sent and stored, a
 //! message in a consumer group, the order in which a consumer group starts the messages of a
 //! message group, and a process. Two runs agree in a strand while it has the same items in the same
-//! order, each less than [`TOLERANCE_MS`] apart. Entities are matched by name, not by id. Order
+//! order, each less than `TOLERANCE_MS` apart. Entities are matched by name, not by id. Order
 //! strands ignore time, so a reordering within a few milliseconds is detected. The first divergence
 //! is the earliest time at which one run does something that the other does differently, later or
 //! never.

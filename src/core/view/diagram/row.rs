@@ -22,7 +22,7 @@ pub struct ConsumerView {
     pub trusts_ms: Option<Ms>,
     /// Whether it is partitioned from a broker or from its proxy.
     pub cut: bool,
-    /// Indices in [`DiagramView::queues`](super::StageView::queues) of the queues where it has a row.
+    /// Indices in [`DiagramView::queues`](super::DiagramView::queues) of the queues where it has a row.
     pub queues: Vec<usize>,
     /// Client type.
     pub kind: ConsumerKind,

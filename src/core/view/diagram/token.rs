@@ -15,11 +15,11 @@ pub struct TokenView {
     pub state: TokenState,
     /// Copy number for a message that is in several locations at once; 0 for the first.
     pub copy: u32,
-    /// Index of its producer in [`DiagramView::producers`](super::StageView::producers).
+    /// Index of its producer in [`DiagramView::producers`](super::DiagramView::producers).
     pub producer: usize,
 }
 
-/// Location of a token. Indices refer to the lists of [`DiagramView`](super::StageView).
+/// Location of a token. Indices refer to the lists of [`DiagramView`](super::DiagramView).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TokenLocation {
     /// In flight from a producer to a queue.

@@ -36,7 +36,7 @@ pub enum Station {
     Acked { queue: MessageQueue, offset: i64 },
     /// In the dead-letter queue of the consumer group.
     DeadLetter,
-    /// In the cache of a classic consumer. Only [`waves_inside`] has this and the next stations.
+    /// In the cache of a classic consumer. Only `waves_inside` has this and the next stations.
     Cache { client: ClientId, queue: MessageQueue },
     /// A consumer's offset in memory. The message of a leg from here is the last that it covers.
     LocalOffset { client: ClientId, queue: MessageQueue, offset: i64 },

@@ -52,7 +52,7 @@ pub(crate) fn waves_inside(run: &Run<'_>, shown_event: u32, open: Option<ClientI
     waves_with(run, shown_event, open, Ending::Acknowledged, Pulls::OfOpenConsumer)
 }
 
-/// Like [`waves_inside`], but a message leaves for [`Station::Acked`] as soon as its listener succeeds.
+/// Like `waves_inside`, but a message leaves for [`Station::Acked`] as soon as its listener succeeds.
 /// That is before its acknowledgement, and also happens if none follows.
 pub fn waves_until_processed(run: &Run<'_>, shown_event: u32, open: Option<ClientId>) -> Vec<Wave> {
     waves_with(run, shown_event, open, Ending::Processed, Pulls::OfOpenConsumer)

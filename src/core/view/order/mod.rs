@@ -118,7 +118,7 @@ pub struct GroupStrips {
     pub strips: [Vec<Cell>; 5],
     /// The links below each strip but the last.
     pub links: [Vec<Link>; 4],
-    /// Overtaken messages, violations first; at most [`MAX_OVERTAKEN`].
+    /// Overtaken messages, violations first; at most `MAX_OVERTAKEN`.
     pub overtaken: Vec<Overtaken>,
     /// Whether the group's order was violated.
     pub broken: bool,

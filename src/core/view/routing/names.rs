@@ -15,7 +15,7 @@ pub struct Names {
 /// An error in a list, with its line number (from 1).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NamesProblem {
-    /// The list is longer than [`MAX_NAMES`]; the rest was dropped.
+    /// The list is longer than `MAX_NAMES`; the rest was dropped.
     TooMany {
         /// The line.
         line: u32,

@@ -35,7 +35,7 @@ pub struct Attempt {
     /// Whether the change has its intended effect, significantly earlier and without new
     /// violations.
     pub works: bool,
-    /// Time of the effect with the change; `None` if it does not occur within [`HORIZON_MS`].
+    /// Time of the effect with the change; `None` if it does not occur within `HORIZON_MS`.
     pub with_ms: Option<Ms>,
     /// Time of the effect without the change.
     pub without_ms: Option<Ms>,

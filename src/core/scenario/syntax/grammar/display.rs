@@ -2,7 +2,7 @@
 
 use super::{form, Make, Section};
 
-/// The syntax of the lines that [`presentation`](crate::presentation()) reads. It is not part of
+/// The syntax of the lines of a [`Presentation`](crate::Presentation). It is not part of
 /// [`GRAMMAR`](super::GRAMMAR), whose words are respelled as keywords in every statement.
 pub const PRESENTATION_SYNTAX: Section = Section {
     name: "presentation",

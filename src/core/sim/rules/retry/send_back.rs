@@ -115,7 +115,7 @@ pub(crate) fn retry_topic_landing(broker: Version, send: RetrySend) -> Landing {
 }
 
 /// Whether an ordered message that reaches the limit becomes a dead letter in this release. From 5.0.0
-/// to 5.1.0 it goes to the retry topic; see [`retry_topic_landing`].
+/// to 5.1.0 it goes to the retry topic; see `retry_topic_landing`.
 pub fn limit_makes_dead_letters(version: Version) -> bool {
     let send = RetrySend {
         header_reconsume_times: orderly_header(version, 1),
