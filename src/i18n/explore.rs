@@ -28,6 +28,8 @@ crate::catalogue! {
         not_proof = "The search tries only a sample of the possible faults, so a violation may still exist.", "本次搜索只覆盖了部分故障组合，因此仍可能存在违反保证的情况。";
         cut_short = "Some runs reached the event limit and were checked only up to that point. Send fewer messages or shorten the run.", "部分运行达到了事件数上限，因此只检查了达到上限之前的部分。请减少消息数量或缩短运行时间。";
         no_activity = "The scenario does not send or consume any messages, so no faults were added. Add a producer, a consumer and some messages.", "该场景没有发送或消费任何消息，因此未添加故障。请添加生产者、消费者和一些消息。";
+        nothing_delivered = "Nothing was tested, because no message reaches a consumer. `lockstep diagnose` gives the cause.", "没有任何消息到达消费者，因此未检验任何内容。可用 `lockstep diagnose` 查看原因。";
+        already_broken = "The order is already broken without any fault.", "即使不注入任何故障，顺序也已被破坏。";
         nothing_promised = "The configuration provides none of the selected guarantees, so there is nothing to test.", "当前配置不提供所选的任何一项保证，因此没有可检验的内容。";
         unverified = "The generated scenario could not be verified, possibly because it exceeds a size limit. Try a smaller scenario.", "生成的场景未通过校验，可能是超出了规模上限。请尝试更小的场景。";
     }

@@ -23,13 +23,14 @@ crate::catalogue! {
 
         // The command
         about = "Review the ordering of a project or of files, and make a scenario of them", "检查项目或文件的顺序性，并据此生成场景";
-        details = "The scenario goes to standard output. The review, each value as read, assumed or not modelled,\nand the questions go to standard error. Addresses and secrets are not copied.\n\nExamples:\n  lockstep import my-project --review --fail-on not-safe --except retry-limit\n  lockstep import Listener.java topics.json --answer version=5.5 > my.scn\n\nExit codes:\n  0  The inputs were read\n  1  A condition has the verdict of --fail-on, or a worse one\n  2  Invalid arguments, or an input could not be read", "场景写入标准输出；检查结果、各项取值（已读取、假设或未建模）和待确认的问题写入标准错误。\n地址和密钥不会被复制。\n\n示例:\n  lockstep import 项目目录 --review --fail-on not-safe --except retry-limit\n  lockstep import Listener.java topics.json --answer version=5.5 > 场景.scn\n\n退出码:\n  0  输入已读取\n  1  有条件的结论达到 --fail-on 指定的级别或更差\n  2  参数无效，或有输入无法读取";
+        details = "The scenario goes to standard output. The review, each value as read, assumed or not modelled,\nand the questions go to standard error. Addresses and secrets are not copied.\n\nExamples:\n  lockstep import my-project --review --except retry-limit\n  lockstep import Listener.java topics.json --answer version=5.5 > my.scn\n\nExit codes:\n  0  The inputs were read\n  1  A condition is not safe with --review, or has the verdict of --fail-on or a worse one\n  2  Invalid arguments, or an input could not be read", "场景写入标准输出；检查结果、各项取值（已读取、假设或未建模）和待确认的问题写入标准错误。\n地址和密钥不会被复制。\n\n示例:\n  lockstep import 项目目录 --review --except retry-limit\n  lockstep import Listener.java topics.json --answer version=5.5 > 场景.scn\n\n退出码:\n  0  输入已读取\n  1  使用 --review 时有条件不安全，或有条件的结论达到 --fail-on 指定的级别或更差\n  2  参数无效，或有输入无法读取";
         argument = "Directories and files to read and merge, or - for standard input", "要读取并合并的目录和文件；- 表示标准输入";
         option_answer = "Answer a question of an earlier import, such as version=5.5; may be repeated", "回答上一次导入时提出的问题，例如 version=5.5；可重复指定";
         option_review = "Print only the review and the questions, to standard output", "只把检查结果和待确认的问题写入标准输出";
         option_fail_on = "Exit with 1 if a condition has this verdict or a worse one: not-safe or cannot-tell", "有条件的结论达到该级别或更差时以 1 退出：not-safe 或 cannot-tell";
-        option_except = "A condition that --fail-on ignores, such as retry-limit; may be repeated", "--fail-on 忽略的条件，例如 retry-limit；可重复指定";
-        option_accept = "A finding that --fail-on ignores, such as orderly-listener@Counter.java; may be repeated", "--fail-on 忽略的单项结果，例如 orderly-listener@Counter.java；可重复指定";
+        option_allow = "With not-safe, --review exits with 0 whatever its verdicts", "取值为 not-safe 时，无论结论如何，--review 都以 0 退出";
+        option_except = "A condition that does not affect the exit code, such as retry-limit; may be repeated", "不影响退出码的条件，例如 retry-limit；可重复指定";
+        option_accept = "A finding that does not affect the exit code, such as orderly-listener@Counter.java; may be repeated", "不影响退出码的单项结果，例如 orderly-listener@Counter.java；可重复指定";
         option_examples = "Write a scenario that shows each fault into this directory", "把演示每个问题的场景写入该目录";
         see_examples = "Add `--examples DIR` for a scenario that shows each fault and its fix.", "加上 `--examples DIR` 可生成演示每个问题及其修复的场景。";
 

@@ -16,6 +16,7 @@ use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Input, Simulate};
 use crate::report::{each_file, Report};
+use crate::verdict::Negative;
 use crate::{options, Outcome};
 
 /// The values of `--fail-on`.
@@ -28,11 +29,11 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
         options::flag("verbose", text.option_verbose()),
         options::flag("guarantees", text.option_guarantees()),
         options::valued("fail-on", "VERDICT", text.option_fail_on())
-            .help(format!("{}\n{}", text.option_fail_on(), text.option_fail_on_order()))
             .value_parser([CANNOT_TELL, NOT_GUARANTEED])
             .action(ArgAction::Append)
             .value_delimiter(',')
             .hide_possible_values(true),
+        Negative::option(Negative::OF_RUN, text.option_allow()),
         options::json(text),
     ])
 }
@@ -69,11 +70,16 @@ fn diagnose_file(
     scenario.warn_about_run(&Evidence::of(&session, until_ms, true), report, console);
 
     let cannot_tell = diagnosis.summary.sent == 0 || !diagnosis.summary.is_conclusive();
+    let of_order = order.groups.iter().filter_map(Negative::of_order);
+    let mut negatives = of_order.chain(cannot_tell.then_some(Negative::CannotTell));
+    let allowed = Negative::allowed(matches);
+
     let is_guaranteed = !order.groups.is_empty()
         && order.groups.iter().all(|group| group.verdict == OrderVerdict::Guaranteed);
     let fails_on =
         |value| matches.get_many::<String>("fail-on").into_iter().flatten().any(|one| one == value);
     let fails = !diagnosis.findings.is_empty()
+        || negatives.any(|verdict| !allowed.contains(&verdict))
         || cannot_tell && fails_on(CANNOT_TELL)
         || !is_guaranteed && fails_on(NOT_GUARANTEED);
     let outcome = if fails { Outcome::Found } else { Outcome::Good };

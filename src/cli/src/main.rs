@@ -23,6 +23,7 @@ mod sweep;
 mod threads;
 mod trace;
 mod usage;
+mod verdict;
 
 use std::process::ExitCode;
 

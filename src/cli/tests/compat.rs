@@ -41,7 +41,7 @@ fn workspace(name: &str) -> PathBuf {
     for (file, text) in [
         ("healthy.scn", "topic    orders 1 queue\n"),
         ("unformatted.scn", "topic orders 1 queue\n"),
-        ("failing.scn", "topic orders\nproducer p1\nat 1s p1 sends A1\nexpect A1 handled\n"),
+        ("failing.scn", "topic orders FIFO\nproducer p1\nat 1s p1 sends A1\nexpect A1 handled\n"),
         ("invalid.scn", "topik orders\n"),
         ("warning.scn", "topic orders\nset consumeTimeout 15\n"),
         (
@@ -232,7 +232,7 @@ fn explore_saves_a_scenario_that_passes_its_check() {
 fn import_saves_the_example_of_a_fault_under_its_condition() {
     let folder = workspace("examples");
     let import = lockstep(&folder, "import --review project --examples examples");
-    assert_eq!(import.status.code(), Some(0));
+    assert_eq!(import.status.code(), Some(1));
 
     let check = lockstep(&folder, "check examples/1-orderly-listener.scn");
     assert_eq!(check.status.code(), Some(0), "{check:?}");

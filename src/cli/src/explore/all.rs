@@ -5,7 +5,7 @@ use lockstep_i18n::explore::ExploreText;
 use lockstep_i18n::{number, Locale};
 use serde_json::{json, Value};
 
-use super::{parallel, result_json, save, violation_json, warn, Request};
+use super::{parallel, result_json, save, violation_json, warn, write_nothing_found, Request};
 use crate::console::Console;
 use crate::report::Report;
 use crate::{progress, Outcome};
@@ -16,6 +16,7 @@ pub(super) fn explore(
     source: &str,
     request: &Request,
     (runs, threads): (u32, usize),
+    doubt: Option<&str>,
     report: &mut Report,
     console: &mut Console,
 ) -> Outcome {
@@ -44,7 +45,7 @@ pub(super) fn explore(
             .map(|(goal, group)| json!({ "code": goal.name(), "group": group }))
             .collect();
     } else {
-        write_causes(search, causes, runs, &report.file, console);
+        write_causes(search, causes, runs, doubt, &report.file, console);
         if let Some((path, true)) = saved {
             console.out(&ExploreText(console.locale).saved(&path.display().to_string()));
         }
@@ -60,20 +61,19 @@ fn write_causes(
     search: &Search,
     causes: &[DistinctCause],
     runs: u32,
+    doubt: Option<&str>,
     file: &str,
     console: &mut Console,
 ) {
-    let (words, count) = (ExploreText(console.locale), number(runs.into()));
-    let summary = match causes.len() {
-        _ if !search.has_goals() => words.nothing_promised().to_owned(),
-        0 => words.no_violation(&count),
-        found => words.causes_found(found, &count),
-    };
-    console.out(&format!("{file}: {summary}"));
-    words.not_tested(search.not_tested()).iter().for_each(|line| console.out(line));
-    if causes.is_empty() && search.has_goals() {
-        console.out(words.not_proof());
+    let words = ExploreText(console.locale);
+    match causes.len() {
+        0 => write_nothing_found(doubt, runs, file, console),
+        found => {
+            console.out(&format!("{file}: {}", words.causes_found(found, &number(runs.into()))));
+        }
     }
+    words.not_tested(search.not_tested()).iter().for_each(|line| console.out(line));
+
     for (position, cause) in (1..).zip(causes) {
         console.out("");
         console.out(&format!("{position}. {}", words.heading(cause)));

@@ -21,6 +21,7 @@ use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Input, Simulate};
 use crate::report::{write_json, Report};
+use crate::verdict::Negative;
 use crate::{atomic_write, options, progress, Outcome};
 
 const DEFAULT_RUNS: u32 = 2_000;
@@ -39,6 +40,7 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
         options::valued("out", "FILE", text.option_out())
             .value_parser(value_parser!(PathBuf))
             .value_hint(ValueHint::FilePath),
+        Negative::option(Negative::OF_RUN, text.option_allow()),
         options::json(text),
     ])
 }
@@ -50,6 +52,7 @@ struct Request {
     /// Whether to list all causes instead of the first violation.
     all: bool,
     out: Option<PathBuf>,
+    allowed: Vec<Negative>,
     json: bool,
 }
 
@@ -76,7 +79,8 @@ impl Request {
         }
         let runs = integer("runs", 1, u32::MAX.into())?.map_or(DEFAULT_RUNS, |runs| runs as u32);
         let out = matches.get_one::<PathBuf>("out").filter(|path| path.as_os_str() != "-").cloned();
-        Ok(Self { options, runs, all, out, json: options::is_json(matches) })
+        let allowed = Negative::allowed(matches);
+        Ok(Self { options, runs, all, out, allowed, json: options::is_json(matches) })
     }
 }
 
@@ -114,23 +118,57 @@ fn explore(
         .map_err(|errors| report.source_errors(source, &errors, console))
         .ok()?;
 
-    let outcome = search_schedules(&search, source, request, report, console);
-    if outcome == Outcome::Good && request.options.goals().contains(&Goal::Order) {
-        // No schedule has a slow send, so finding nothing says little about the order.
-        let groups = GroupOrder::all(&session, source);
-        if request.json {
-            report.result["order"] = order_json(&groups);
-        } else {
-            words.after_search(&groups).iter().for_each(|line| console.out(line));
-        }
+    // No schedule has a slow send, so finding nothing says little about the order.
+    let has_order = request.options.goals().contains(&Goal::Order);
+    let groups = if has_order { GroupOrder::all(&session, source) } else { Vec::new() };
+    let mut negatives: Vec<Negative> = groups.iter().filter_map(Negative::of_order).collect();
+
+    let untested = untested(&search, ExploreText(console.locale));
+    negatives.extend(untested.map(|_| Negative::CannotTell));
+    let is_broken = negatives.contains(&Negative::Broken);
+    let doubt = untested.or(is_broken.then(|| ExploreText(console.locale).already_broken()));
+
+    let outcome = search_schedules(&search, source, request, doubt, report, console);
+    if outcome != Outcome::Good {
+        return Some(outcome);
     }
-    Some(outcome)
+
+    if !request.json {
+        words.after_search(&groups).iter().for_each(|line| console.out(line));
+    } else if has_order {
+        report.result["order"] = order_json(&groups);
+    }
+    let fails = negatives.iter().any(|verdict| !request.allowed.contains(verdict));
+    Some(if fails { Outcome::Found } else { Outcome::Good })
+}
+
+/// Says why a search cannot test its scenario, if it cannot.
+fn untested(search: &Search, words: ExploreText) -> Option<&'static str> {
+    if !search.has_goals() {
+        Some(words.nothing_promised())
+    } else if !search.has_deliveries() {
+        Some(words.nothing_delivered())
+    } else {
+        None
+    }
+}
+
+/// Writes the result of a search without a violation. `doubt` says why that is no pass.
+fn write_nothing_found(doubt: Option<&str>, runs: u32, file: &str, console: &mut Console) {
+    let words = ExploreText(console.locale);
+    if let Some(doubt) = doubt {
+        return console.out(&format!("{file}: {doubt}"));
+    }
+
+    console.out(&format!("{file}: {}", words.no_violation(&number(runs.into()))));
+    console.out(words.not_proof());
 }
 
 fn search_schedules(
     search: &Search,
     source: &str,
     request: &Request,
+    doubt: Option<&str>,
     report: &mut Report,
     console: &mut Console,
 ) -> Outcome {
@@ -139,7 +177,7 @@ fn search_schedules(
     let runs = if search.has_activity() && search.has_goals() { request.runs } else { 1 };
     let threads = crate::threads::available();
     if request.all {
-        return all::explore(search, source, request, (runs, threads), report, console);
+        return all::explore(search, source, request, (runs, threads), doubt, report, console);
     }
     let scan = progress::counted(text.exploring(), runs, |tried| {
         parallel::scan(source, &request.options, (runs, threads), tried)
@@ -166,8 +204,7 @@ fn search_schedules(
         let saved_to = request.out.as_deref().filter(|_| saved == Some(true));
         write_details(counterexample, (*index, request.options.seed()), saved_to, console);
     } else {
-        console.out(&format!("{}: {}", report.file, words.no_violation(&number(runs.into()))));
-        console.out(words.not_proof());
+        write_nothing_found(doubt, runs, &report.file, console);
     }
     match (found, saved) {
         (None, _) => Outcome::Good,

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use accept::Acceptance;
 use clap::builder::PossibleValuesParser;
-use clap::{value_parser, Arg, ArgAction, ArgMatches, Command};
+use clap::{value_parser, Arg, ArgAction, ArgGroup, ArgMatches, Command};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::import::ImportText;
 use lockstep_import::{import_sources, Condition, Source, Status, Verdict, MAX_BYTES};
@@ -19,13 +19,15 @@ use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, describe_io_error, Input};
 use crate::report::{write_json, Report};
+use crate::verdict::Negative;
 use crate::{options, Outcome};
 
 const FAILING: [Verdict; 2] = [Verdict::NotSafe, Verdict::CannotTell];
 
 pub(crate) fn define(command: Command, text: CliText) -> Command {
     let own = ImportText(text.0);
-    command.about(own.about()).after_help(own.details()).args([
+    let gate = ArgGroup::new("gate").args(["review", "fail-on"]).multiple(true);
+    command.about(own.about()).after_help(own.details()).group(gate).args([
         options::file(text).action(ArgAction::Append).help(own.argument()),
         options::valued("answer", "QUESTION=ANSWER", own.option_answer()).action(ArgAction::Append),
         Arg::new("review").long("review").action(ArgAction::SetTrue).help(own.option_review()),
@@ -35,8 +37,9 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
         options::valued("except", "CONDITION", own.option_except())
             .value_parser(PossibleValuesParser::new(Condition::all().map(Condition::code)))
             .hide_possible_values(true)
-            .requires("fail-on")
+            .requires("gate")
             .action(ArgAction::Append),
+        Negative::option(&[Negative::NotSafe], own.option_allow()),
         options::valued("accept", "FINDING", own.option_accept()).action(ArgAction::Append),
         options::valued("examples", "DIR", own.option_examples())
             .value_parser(value_parser!(PathBuf)),
@@ -136,9 +139,12 @@ fn write_examples(output: &Output<'_>, directory: &Path) -> std::io::Result<()> 
 
 fn outcome(output: &Output<'_>, matches: &ArgMatches) -> Outcome {
     let result = output.result;
-    let limit = matches
+    let asked = matches
         .get_one::<String>("fail-on")
         .and_then(|code| FAILING.into_iter().find(|one| one.code() == code));
+    let must_be_safe = matches.get_flag("review") && Negative::allowed(matches).is_empty();
+    let limit = asked.or(must_be_safe.then_some(Verdict::NotSafe));
+
     let excepted: Vec<&String> = matches.get_many("except").into_iter().flatten().collect();
     let checks = output.open_checks().map(|(_, check)| check);
     let counted =

@@ -86,7 +86,7 @@ fn a_symptom_is_reported_with_its_cause_in_json_and_in_both_languages() {
 }
 
 #[test]
-fn an_inconclusive_run_fails_only_on_request() {
+fn an_inconclusive_run_fails() {
     let unfinished = GOOD.replace("orderly", "orderly, handles in 5s") + "run until 4s\n";
     let folder = Folder::new(&[
         ("good.scn", GOOD),
@@ -97,7 +97,7 @@ fn an_inconclusive_run_fails_only_on_request() {
     folder.run("diagnose good.scn --fail-on cannot-tell").exits(0);
     folder.run("diagnose good.scn --fail-on never").exits(2);
     for file in ["unfinished.scn", "idle.scn"] {
-        assert!(folder.run(&format!("diagnose {file}")).exits(0).out.starts_with("Cannot tell"));
+        assert!(folder.run(&format!("diagnose {file}")).exits(1).out.starts_with("Cannot tell"));
         folder.run(&format!("diagnose {file} --fail-on cannot-tell")).exits(1);
         folder.run(&format!("diagnose {file} --fail-on cannot-tell --json")).exits(1);
     }

@@ -57,7 +57,7 @@ fn finding_nothing_states_the_number_of_schedules_and_saves_nothing() {
 #[test]
 fn first_schedule_is_the_scenario_itself() {
     let folder = folder();
-    folder.run(&format!("{FAILURES} --runs 1")).exits(0);
+    folder.run(&format!("{FAILURES} --runs 1 --allow only-this-time")).exits(0);
     let broken = FRAGILE.replace("threads 1", "handles in 1s");
     let call = folder.pipe(&broken, "explore - --runs 1").exits(1);
     assert_contains(&call.out, ExploreText(Locale::En).without_faults());
@@ -128,7 +128,7 @@ fn file_errors_exit_with_2() {
 
 #[test]
 fn scenario_without_activity_gets_a_warning() {
-    let call = folder().pipe("topic orders", "explore - --json").exits(0);
+    let call = folder().pipe("topic orders", "explore - --json").exits(1);
     assert_eq!(call.json()["files"][0]["warnings"][0]["code"], "no-activity");
     assert_eq!(call.result()["schedules"], 1);
 }
@@ -155,7 +155,7 @@ fn all_lists_each_cause_with_its_reason_and_faults() {
 
 #[test]
 fn all_tests_only_promised_guarantees_by_default() {
-    let call = folder().run(&format!("{FAILURES} --all")).exits(0);
+    let call = folder().run(&format!("{FAILURES} --all")).exits(1);
     assert_contains(&call.out, "nothing to test");
     assert_contains(&call.out, "Message order in billing");
 }

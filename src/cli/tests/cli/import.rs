@@ -66,10 +66,10 @@ fn review_of_a_directory_leads_the_report_and_leaves_out_its_tests() {
 }
 
 #[test]
-fn review_fails_a_job_only_on_request() {
+fn review_fails_a_job_for_the_conditions_that_are_not_excepted() {
     let folder = project();
     let excepted = "--except keyed-sends --except retry-limit";
-    assert_contains(&folder.run("import shop --review").exits(0).out, "Keyed sends: Not safe");
+    assert_contains(&folder.run("import shop --review").exits(1).out, "Keyed sends: Not safe");
     folder.run("import shop --fail-on not-safe").exits(1);
     folder.run(&format!("import shop --fail-on not-safe {excepted}")).exits(0);
     folder.run(&format!("import shop --fail-on cannot-tell {excepted}")).exits(1);
@@ -134,12 +134,14 @@ fn oversized_file_leaves_the_review_open() {
 #[cfg(unix)]
 #[test]
 fn link_is_followed_and_a_broken_one_leaves_the_review_open() {
-    for (target, result) in
-        [("../refund", "The ordering is not safe"), ("../gone", "Cannot tell"), (".", "Safe")]
-    {
+    for (target, result, code) in [
+        ("../refund", "The ordering is not safe", 1),
+        ("../gone", "Cannot tell", 0),
+        (".", "Safe", 0),
+    ] {
         let folder = Folder::new(&[("shop/Shop.java", SAFE), ("refund/Refund.java", REFUND)]);
         std::os::unix::fs::symlink(target, folder.0.join("shop/link")).unwrap();
-        let out = folder.run("import shop --review").exits(0).out;
+        let out = folder.run("import shop --review").exits(code).out;
         assert!(out.starts_with(result), "{out}");
     }
 }

@@ -11,6 +11,7 @@ mod common;
 mod compare;
 mod diagnose;
 mod docs;
+mod exit_codes;
 mod explain;
 mod explore;
 mod fmt;

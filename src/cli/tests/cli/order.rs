@@ -27,12 +27,12 @@ fn a_lucky_run_gets_no_all_clear() {
     let all_clear = PageText(Locale::En).healthy();
     assert!(folder.run("diagnose safe.scn").exits(0).out.starts_with(all_clear));
 
-    let order = &folder.run("diagnose --json lucky.scn").exits(0).result()["order"][0];
+    let order = &folder.run("diagnose --json lucky.scn").exits(1).result()["order"][0];
     let condition = &order["conditions"][0];
     assert_eq!(condition["code"], "async-sends");
 
     for arguments in ["diagnose lucky.scn", "diagnose --verbose lucky.scn"] {
-        let text = folder.run(arguments).exits(0).out;
+        let text = folder.run(arguments).exits(1).out;
         assert!(!text.contains(all_clear), "{text}");
         for part in [&condition["text"], &order["counterexample"]["text"], &condition["remedy"]] {
             assert_contains(&text, part.as_str().unwrap());
@@ -43,7 +43,7 @@ fn a_lucky_run_gets_no_all_clear() {
 #[test]
 fn the_counterexample_is_a_scenario_whose_order_is_broken() {
     let folder = folder();
-    let order = &folder.run("diagnose --json lucky.scn").exits(0).result()["order"][0];
+    let order = &folder.run("diagnose --json lucky.scn").exits(1).result()["order"][0];
     assert_eq!([&order["group"], &order["verdict"]], ["billing", "only-this-time"]);
 
     folder.write("broken.scn", order["counterexample"]["source"].as_str().unwrap());
@@ -55,9 +55,10 @@ fn the_counterexample_is_a_scenario_whose_order_is_broken() {
 fn only_a_guarantee_passes_fail_on_not_guaranteed() {
     let folder = folder();
     for (file, code) in [("safe.scn", 0), ("lucky.scn", 1), ("single.scn", 1)] {
-        folder.run(&format!("diagnose --fail-on cannot-tell {file}")).exits(0);
-        folder.run(&format!("diagnose --fail-on not-guaranteed {file}")).exits(code);
-        folder.run(&format!("diagnose --fail-on cannot-tell,not-guaranteed {file}")).exits(code);
+        let diagnose = format!("diagnose {file} --allow only-this-time");
+        folder.run(&format!("{diagnose} --fail-on cannot-tell")).exits(0);
+        folder.run(&format!("{diagnose} --fail-on not-guaranteed")).exits(code);
+        folder.run(&format!("{diagnose} --fail-on cannot-tell,not-guaranteed")).exits(code);
     }
 }
 
@@ -83,9 +84,9 @@ run until 2m
 #[test]
 fn a_search_that_finds_nothing_says_if_the_order_is_not_guaranteed() {
     let folder = folder();
-    let result = folder.run("explore --runs 1 --json lucky.scn").exits(0).result();
+    let result = folder.run("explore --runs 1 --json lucky.scn").exits(1).result();
     let verdict = result["order"][0]["text"].as_str().unwrap();
 
-    assert_contains(&folder.run("explore --runs 1 lucky.scn").exits(0).out, verdict);
+    assert_contains(&folder.run("explore --runs 1 lucky.scn").exits(1).out, verdict);
     assert!(!folder.run("explore --runs 1 safe.scn").exits(0).out.contains("billing"));
 }

@@ -138,6 +138,11 @@ impl Search {
     pub fn has_activity(&self) -> bool {
         self.targets.has_activity()
     }
+
+    /// Whether a message reaches a consumer in the run without added faults.
+    pub fn has_deliveries(&self) -> bool {
+        !self.targets.deliveries.is_empty()
+    }
 }
 
 /// Returns the `goals` that a scenario's configuration does not provide, by consumer group.
