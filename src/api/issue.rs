@@ -4,7 +4,7 @@ use lockstep_analysis::limits::limit_report;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::limits::LimitsText;
 use lockstep_i18n::{diagnostics, input, Locale};
-use lockstep_scenario::{Diagnostic, Span, Warning};
+use lockstep_scenario::{Diagnostic, Span, Untested, Warning};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use serde_json::{json, Value};
@@ -17,6 +17,8 @@ pub struct Issue {
     position: Position,
     english: String,
     chinese: String,
+    /// Whether the run may differ from what the scenario says.
+    leaves_untested: bool,
 }
 
 /// The part of the input that an [`Issue`] is about.
@@ -35,7 +37,7 @@ impl Issue {
     /// output is always in English.
     pub fn new(code: &'static str, message: impl Fn(CliText) -> String) -> Self {
         let (english, chinese) = (message(CliText(Locale::En)), message(CliText(Locale::Zh)));
-        Self { code, position: Position::File, english, chinese }
+        Self { code, position: Position::File, english, chinese, leaves_untested: false }
     }
 
     /// Sets the position to a whole line, from 1.
@@ -56,7 +58,9 @@ impl Issue {
 
     /// Converts a warning about scenario source.
     pub fn from_warning(warning: &Warning) -> Self {
-        Self::new(warning.code(), |text| input::warning(text.0, warning)).at_span(warning.span)
+        let issue = Self::new(warning.code(), |text| input::warning(text.0, warning));
+        let leaves_untested = warning.untested() == Some(Untested::Scenario);
+        Self { leaves_untested, ..issue.at_span(warning.span) }
     }
 
     /// Returns an error if a run reached one of its limits before `until_ms`.
@@ -70,6 +74,11 @@ impl Issue {
         let (english, chinese) =
             (format!("{prefix}: {}", self.english), format!("{prefix}: {}", self.chinese));
         Self { english, chinese, ..self }
+    }
+
+    /// Whether the run may differ from what the scenario says, so that it cannot pass.
+    pub fn leaves_untested(&self) -> bool {
+        self.leaves_untested
     }
 
     /// Returns the position.

@@ -4,7 +4,9 @@ use lockstep_analysis::explain::{resolve_later_subject, resolve_subject, About, 
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explain::unnamed;
-use lockstep_scenario::{warnings, Evidence, Lang, LessonStep, Program};
+use lockstep_scenario::{
+    check, fail_untested, warnings, Evidence, Lang, LessonStep, Program, State, Untested, Verdict,
+};
 use lockstep_sim::session::Session;
 
 use crate::Issue;
@@ -39,8 +41,25 @@ impl Scenario {
         all.iter().filter(|one| !of_source.contains(one)).map(Issue::from_warning).collect()
     }
 
+    /// Whether a finished run may differ from what the source says.
+    pub(crate) fn is_untested(&self, run: &Evidence<'_>) -> bool {
+        let all = warnings(&self.source, Some(run));
+        all.iter().any(|warning| warning.untested() == Some(Untested::Scenario))
+    }
+
+    /// Checks a finished run. Returns its failures, and the warnings that are none.
+    pub fn check(&self, run: &Evidence<'_>) -> (Vec<Verdict>, Vec<Issue>) {
+        let all = warnings(&self.source, Some(run));
+        let mut failures = check(&self.program, run);
+        fail_untested(&mut failures, &all);
+        failures.retain(|verdict| verdict.finding.state != State::Holds);
+
+        let remaining = all.iter().filter(|warning| warning.untested().is_none());
+        (failures, remaining.map(Issue::from_warning).chain(self.long_headings()).collect())
+    }
+
     /// Returns a warning for each step heading that is too long for a lesson.
-    pub fn long_headings(&self) -> Vec<Issue> {
+    fn long_headings(&self) -> Vec<Issue> {
         let mut warnings = Vec::new();
         for step in &self.program.steps {
             let both = [Some(Lang::En), step.text.zh.as_ref().map(|_| Lang::Zh)];

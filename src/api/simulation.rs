@@ -11,7 +11,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use serde_json::Value;
 
-use crate::json::check::{check_json, failures};
+use crate::json::check::check_json;
 use crate::json::diagnosis::diagnosis_json;
 use crate::json::explanation::explanations_json;
 use crate::json::order::add_order;
@@ -122,15 +122,10 @@ impl Simulation {
     pub fn check(&mut self) -> Result<Value, Issue> {
         self.at_end(|session, scenario| {
             let evidence = Evidence::of(session, scenario.program.until_ms, true);
-            let failures = failures(&scenario.program, &evidence);
+            let (failures, warnings) = scenario.check(&evidence);
             let mut result =
                 check_json(failures.is_empty(), &failures, &evidence, session, scenario);
-            let warnings = [
-                scenario.source_warnings(),
-                scenario.long_headings(),
-                scenario.run_warnings(&evidence),
-            ];
-            result["warnings"] = warnings.iter().flatten().map(Issue::to_json).collect();
+            result["warnings"] = warnings.iter().map(Issue::to_json).collect();
             result
         })
     }

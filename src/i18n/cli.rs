@@ -41,7 +41,7 @@ crate::catalogue! {
         about_reference = "Print the scenario language reference (Markdown, in English)", "输出场景语言参考（Markdown 格式，英文）";
         about_completions = "Print a shell completion script", "输出 shell 补全脚本";
         about_help = "Print help for a command", "显示命令的帮助";
-        details_check = "Exit codes:\n  0  All expectations were met\n  1  An expectation failed, a statement was rejected, or --strict found a warning\n  2  Invalid arguments or input, or the event limit was reached", "退出码:\n  0  全部预期均满足\n  1  预期未满足、语句被拒绝，或 --strict 发现警告\n  2  参数或输入无效，或达到事件数上限";
+        details_check = "Exit codes:\n  0  All expectations were met\n  1  An expectation failed, a statement was rejected, a line was not tested, or --strict found a warning\n  2  Invalid arguments or input, or the event limit was reached", "退出码:\n  0  全部预期均满足\n  1  预期未满足、语句被拒绝、某一行未能检验，或 --strict 发现警告\n  2  参数或输入无效，或达到事件数上限";
         details_trace = "Exit codes:\n  0  The run completed\n  2  Invalid arguments or input, or the event limit was reached", "退出码:\n  0  运行完成\n  2  参数或输入无效，或达到事件数上限";
         details_explain = "Subjects:\n  Message         A2\n  Queue           q1, orders q1, q0 on b2, orders q0 on b2\n  Topic           orders\n  Queue lock      lock q1\n  Consumer        c1, thread 1 of c1\n  Message group   message-group A\n  Consumer group  group billing\n  Delay level     level 3\n  Command         command 4\n\nExit codes:\n  0  The subject was explained\n  2  Invalid arguments or input, unknown subject, or the event limit was reached", "对象:\n  消息      A2\n  队列      q1、orders q1、q0 on b2、orders q0 on b2\n  主题      orders\n  队列锁    lock q1\n  消费者    c1、thread 1 of c1\n  消息组    message-group A\n  消费组    group billing\n  延迟级别  level 3\n  命令      command 4\n\n退出码:\n  0  已输出解释\n  2  参数或输入无效、对象不存在，或达到事件数上限";
         details_diagnose = "Exit codes:\n  0  No problems were found\n  1  A problem or a counterexample was found, the answer is \"Cannot tell\", or --fail-on applies\n  2  Invalid arguments or input, or the event limit was reached", "退出码:\n  0  未发现问题\n  1  发现问题或反例、无法判断，或满足 --fail-on 的条件\n  2  参数或输入无效，或达到事件数上限";
@@ -59,6 +59,7 @@ crate::catalogue! {
         option_client_log = "Include the lines that RocketMQ clients would write to their logs", "同时输出模拟的 RocketMQ 客户端日志";
         option_at = "Simulation time, such as 12s or 1m30s (default: the end of the run)", "模拟时刻，例如 12s 或 1m30s（默认为运行结束时）";
         option_in = "Limit the explanation to this consumer group", "只解释对象在指定消费组中的状态";
+        untested_scenario = "Cannot tell, because the run may differ from what the scenario says. Correct the lines that have a warning.", "无法判断：实际运行可能与场景所写的不一致。请修正带有警告的行。";
         option_allow = "Exit with 0 despite these verdicts: cannot-tell, only-this-time, broken", "即使出现这些结论也以 0 退出：cannot-tell、only-this-time、broken";
         option_fail_on = "With not-guaranteed, also exit with 1 unless every consumer group's order is guaranteed", "取值为 not-guaranteed 时，只要有消费组的顺序没有保证就以 1 退出";
         option_codes = "Print the codes in the JSON of diagnose instead", "改为输出 diagnose 的 JSON 代码表";
@@ -122,6 +123,7 @@ crate::catalogue! {
         formatted(file: &str) = "formatted {file}", "已格式化 {file}";
         expected(what: &str) = "expected {what}", "预期 {what}";
         refused(statement: &str) = "statement rejected: {statement}", "语句被拒绝：{statement}";
+        not_tested(statement: &str) = "not tested: {statement}", "未能检验：{statement}";
         happened(what: &str) = "actual: {what}", "实际：{what}";
         good(file: &str, expectations: &str, events: u32) = "ok    {file}: {expectations}, {events} ‹event|events›", "[通过] {file}：{expectations}，{events} 个事件";
         failed(file: &str, failed: usize, expectations: &str) = "FAIL  {file}: {failed} ‹failure|failures›, {expectations} checked", "[失败] {file}：{failed} 处未通过，共检查 {expectations}";

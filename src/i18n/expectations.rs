@@ -37,9 +37,12 @@ crate::catalogue! {
 /// Describes what happened instead, with the relevant facts and their times.
 pub fn happened(verdict: &Verdict, evidence: &Evidence<'_>, locale: Locale) -> String {
     let speaker = Speaker { world: evidence.world, locale };
-    if let Judged::Refusal(_, refusal) = &verdict.judged {
-        return speaker.refusal(refusal);
+    match &verdict.judged {
+        Judged::Expectation(_) => {}
+        Judged::Refusal(_, refusal) => return speaker.refusal(refusal),
+        Judged::Untested(warning) => return crate::input::warning(locale, warning),
     }
+
     let finding = &verdict.finding;
     let count = finding.facts.len();
     let instead = instead(&speaker, &finding.instead, count, evidence.violations);

@@ -2,7 +2,8 @@
 //! caller adds the position.
 
 use lockstep_scenario::{
-    write_time, Diagnostic, DiagnosticKind, Fix, InputError, NotModelled, Warning, WarningKind,
+    quote, write_time, Diagnostic, DiagnosticKind, Fix, InputError, NotModelled, Warning,
+    WarningKind,
 };
 use lockstep_sim::model::{Constant, Unit};
 
@@ -37,9 +38,10 @@ crate::catalogue! {
         no_deletion = "Deleting a topic or a consumer group is not modelled. Stop its consumers instead", "不支持模拟删除主题或消费组。请改为停止相应的消费者";
         property_statements = "These settings are statements of their own: `message-model of GROUP is broadcasting`, `client-id of CONSUMER is ID` and `allocation of CONSUMER is circle`. Only the `average` and `circle` strategies are modelled", "这些设置需要写成单独的语句：`message-model of GROUP is broadcasting`、`client-id of CONSUMER is ID` 和 `allocation of CONSUMER is circle`。分配策略仅支持模拟 `average` 和 `circle`";
         empty_range = "This time range is empty, because it ends before it starts. Swap the two times", "此时间范围为空：结束时间早于开始时间。请交换这两个时间";
-        nothing_delivered = "This expectation passes only because none of the messages it refers to was delivered. Check that the sends succeed and that a consumer subscribes to them", "该预期之所以通过，只是因为相关消息均未投递。请检查发送是否成功，以及是否有消费者订阅了这些消息";
-        no_ordered_messages = "This expectation passes only because the delivered messages have no message group, so no ordering applies. Assign message groups, for example with `over 10 groups`", "该预期之所以通过，只是因为已投递的消息均未设置消息组，没有顺序要求。请为它们指定消息组，例如 `over 10 groups`";
+        nothing_delivered = "This expectation holds only because none of the messages it refers to was delivered. Check that the sends succeed and that a consumer subscribes to them", "该预期之所以通过，只是因为相关消息均未投递。请检查发送是否成功，以及是否有消费者订阅了这些消息";
+        no_ordered_messages = "This expectation holds only because the delivered messages have no message group, so no ordering applies. Assign message groups, for example with `over 10 groups`", "该预期之所以通过，只是因为已投递的消息均未设置消息组，没有顺序要求。请为它们指定消息组，例如 `over 10 groups`";
         unused_variation = "This variation tests no choice: no statement has its first text, or replacing it gives an error. Copy the first text from a statement, and check the second", "这条 `variation` 检验不了任何选项：没有语句包含第一段文本，或者替换后会出错。请从语句中复制第一段文本，并检查第二段";
+        new_keys = "`with the same keys` has no effect, so this load has new keys. It continues only the previous load of the same producer, which must have finished and have as many groups on the same topic. To share a key between producers, name the messages, as in `p2 sends A2`", "`with the same keys` 不起作用，因此这批消息使用了新的键。它只能延续同一生产者的上一批消息，且上一批必须已发送完毕、主题相同、消息组数量相同。若要让多个生产者使用同一个键，请写出消息名称，例如 `p2 sends A2`";
         bars_in_question = "This `||` is read as the end of the question. Write each literal bar as `\\|`, and end the question with `||`", "这里的 `||` 被视为问题的结尾。普通的竖线请写成 `\\|`，并用 `||` 结束问题";
         orderly_with_grpc = "`orderly` is the listener of the 4.x client, so these gRPC consumers get their messages in no guaranteed order. Write `fifo`", "`orderly` 指 4.x 客户端的监听器，因此这些 gRPC 消费者收到的消息没有顺序保证。请改为 `fifo`";
     }
@@ -68,7 +70,7 @@ crate::catalogue! {
         only_concurrent(option: &str) = "`{option}` has no effect: it applies to concurrent listeners, and this consumer group has an orderly one", "`{option}` 不起作用：它只适用于并发监听器，而该消费组使用顺序监听器";
         only_orderly(option: &str) = "`{option}` has no effect: it applies to orderly listeners, and this consumer group has a concurrent one", "`{option}` 不起作用：它只适用于顺序监听器，而该消费组使用并发监听器";
         use_instead(what: &str, option: &str) = "{what}. Use `{option}` instead", "{what}。请改用 `{option}`";
-        release_not_modelled(written: &str, simulated: &str) = "RocketMQ {written} is not modelled, so this run simulates {simulated}. The modelled releases are 4.4.0 to 5.3.3 and 5.5.0", "不支持模拟 RocketMQ {written}，本次运行按 {simulated} 模拟。支持的版本为 4.4.0 至 5.3.3，以及 5.5.0";
+        release_not_modelled(written: &str, simulated: &str) = "RocketMQ {written} is not modelled, so this run simulates {simulated}. Write `model {simulated}`, or another of the modelled releases: 4.4.0 to 5.3.3 and 5.5.0", "不支持模拟 RocketMQ {written}，本次运行按 {simulated} 模拟。请写 `model {simulated}`，或改用其他支持的版本：4.4.0 至 5.3.3，以及 5.5.0";
         unknown_escape(escape: &str) = "Unknown escape `{escape}`: a string has only `\\\"` and `\\\\`", "未知的转义 `{escape}`：字符串中只能使用 `\\\"` 和 `\\\\`";
         in_seconds(name: &str, value: &str, number: i64) = "`{name}` is in seconds, as in RocketMQ, so this run uses {value}. Write `{value}` to confirm this, or `{number}ms` if you meant milliseconds", "与 RocketMQ 一致，`{name}` 的单位是秒，因此本次运行取值为 {value}。如确认无误，请写成 `{value}`；如本意是毫秒，请写成 `{number}ms`";
         in_minutes(name: &str, value: &str, number: i64) = "`{name}` is in minutes, as in RocketMQ, so this run uses {value}. Write `{value}` to confirm this, or `{number}ms` if you meant milliseconds", "与 RocketMQ 一致，`{name}` 的单位是分钟，因此本次运行取值为 {value}。如确认无误，请写成 `{value}`；如本意是毫秒，请写成 `{number}ms`";
@@ -80,7 +82,7 @@ crate::catalogue! {
         after_the_run(until: &str) = "The run ends at {until}, before the time specified in this condition, so the condition cannot be fully checked. Extend the run with `run until TIME`", "模拟于 {until} 结束，此时还未到该条件指定的时间，因此无法完整验证该条件。请用 `run until TIME` 延长运行时间";
         unknown_message(label: &str) = "No message `{label}` is sent in this run. Check the spelling; names are case-sensitive", "本次运行没有发送消息 `{label}`。请检查拼写，名称区分大小写";
         unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行中不存在名为 `{name}` 的消息系列。请检查拼写，名称区分大小写";
-        every_send_rejected(topic: &str, kind: &str) = "Every send to `{topic}` is rejected, because its messages are of type {kind}. Give the topic that type, or change the messages", "发往 `{topic}` 的消息全部被拒绝，因为它们的类型是 {kind}。请把主题设为该类型，或修改消息";
+        every_send_rejected(topic: &str, kind: &str) = "Every send to `{topic}` is rejected, because its messages are of type {kind}. Declare `topic {topic} {kind}`, or change the messages", "发往 `{topic}` 的消息全部被拒绝，因为它们的类型是 {kind}。请声明 `topic {topic} {kind}`，或修改消息";
         unused_series(name: &str) = "No message of the series `{name}` is sent, so this declaration has no effect. Check the spelling; names are case-sensitive", "没有发送消息系列 `{name}` 的任何消息，因此该声明不起作用。请检查拼写，名称区分大小写";
         unknown_tag(tag: &str) = "No message has the subscribed tag `{tag}`. Check its spelling here and in the send statements", "没有消息带有所订阅的标签 `{tag}`。请检查此处和发送语句中的拼写";
         unfinished_load(sent: u32, count: u32) = "The run ends after sending only {sent} of {count} ‹message|messages›. Extend it with `run until TIME`, or increase the send rate", "计划发送 {count} 条消息，但运行结束时只发送了 {sent} 条。请用 `run until TIME` 延长运行时间，或提高发送速率";
@@ -184,9 +186,12 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::UnknownMessage(label) => text.unknown_message(label),
         WarningKind::UnknownSeries(name) => text.unknown_series(name),
         WarningKind::BarsInQuestion => text.bars_in_question().to_owned(),
+        WarningKind::NewKeys => text.new_keys().to_owned(),
         WarningKind::UnusedVariation => text.unused_variation().to_owned(),
         WarningKind::OrderlyWithGrpc => text.orderly_with_grpc().to_owned(),
-        WarningKind::EverySendRejected(topic, kind) => text.every_send_rejected(topic, kind),
+        WarningKind::EverySendRejected(topic, kind) => {
+            text.every_send_rejected(&quote(topic), kind)
+        }
         WarningKind::UnusedSeries(name) => text.unused_series(name),
         WarningKind::UnknownTag(tag) => text.unknown_tag(tag),
         WarningKind::UnfinishedLoad(sent, count) => text.unfinished_load(*sent, *count),

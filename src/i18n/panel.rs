@@ -54,6 +54,7 @@ crate::catalogue! {
     plain {
         text = "Scenario source", "场景源码";
         run = "Run", "运行";
+        not_tested = "Not tested. The warning about this line says why.", "未能检验，原因见该行的警告。";
         run_hint = "Run this scenario from the start (Ctrl Enter)", "从头运行此场景（Ctrl Enter）";
         before = "Previous version", "上一版本";
         before_hint = "Restore the version from the previous run", "恢复上一次运行的版本";

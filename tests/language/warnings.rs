@@ -97,9 +97,12 @@ fn guarantees_that_no_message_put_to_the_test_are_reported() {
         ["order kept", "order kept in A", "one owner per queue", "no message dead-lettered"];
     let rejected = HEAD.replace("FIFO ", "");
     let unread = HEAD.replace("consumer c1 in g\n", "");
-    for (head, condition) in expected.iter().flat_map(|c| [(&rejected, *c), (&unread, *c)]) {
-        let text = format!("{head}{SEND}expect {condition}\n");
-        assert_eq!(found(&text), [(W::NothingDelivered, condition)], "{text}");
+    for condition in expected {
+        let [of_rejected, of_unread] =
+            [&rejected, &unread].map(|head| format!("{head}{SEND}expect {condition}\n"));
+        let cause = (W::EverySendRejected("orders".to_owned(), "FIFO"), "topic orders 1 queue");
+        assert_eq!(found(&of_rejected), [cause, (W::NothingDelivered, condition)]);
+        assert_eq!(found(&of_unread), [(W::NothingDelivered, condition)]);
     }
     let unordered = format!("{rejected}at 2s p1 sends 100 messages\nexpect order kept\n");
     assert_eq!(found(&unordered), [(W::NoOrderedMessages, "order kept")]);

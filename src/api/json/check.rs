@@ -2,18 +2,11 @@
 
 use lockstep_i18n::expectations::happened;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{check, Evidence, Judged, Program, State, Verdict};
+use lockstep_scenario::{Evidence, Judged, Verdict};
 use lockstep_sim::session::Session;
 use serde_json::{json, Value};
 
 use crate::Scenario;
-
-/// Returns the unmet expectations and the statements that were rejected unexpectedly.
-pub fn failures(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
-    let mut verdicts = check(program, evidence);
-    verdicts.retain(|verdict| verdict.finding.state != State::Holds);
-    verdicts
-}
 
 /// Serializes the result of checking a finished run.
 pub fn check_json(
@@ -32,13 +25,13 @@ pub fn check_json(
     })
 }
 
-/// Returns the source of the unmet expectation or rejected statement.
+/// Returns the source of the expectation or statement that failed.
 pub fn statement<'s>(failure: &Verdict, scenario: &'s Scenario) -> &'s str {
     match failure.judged {
         Judged::Expectation(index) => {
             scenario.program.expectations.get(index).map_or("", |expectation| &expectation.text)
         }
-        Judged::Refusal(..) => scenario.line(failure.line).trim(),
+        Judged::Refusal(..) | Judged::Untested(_) => scenario.line(failure.line).trim(),
     }
 }
 
@@ -50,14 +43,20 @@ fn failure_json(
 ) -> Value {
     let facts = failure.finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
     let facts = facts.map(|record| super::json(record, session, &scenario.program));
-    json!({
+    let mut json = json!({
         "code": match failure.judged {
             Judged::Expectation(_) => "expectation-failed",
             Judged::Refusal(..) => "statement-rejected",
+            Judged::Untested(_) => "not-tested",
         },
         "line": failure.line,
         "statement": statement(failure, scenario),
         "text": happened(failure, evidence, Locale::En),
         "evidence": facts.collect::<Value>(),
-    })
+    });
+
+    if let Judged::Untested(warning) = &failure.judged {
+        json["warning"] = warning.code().into();
+    }
+    json
 }

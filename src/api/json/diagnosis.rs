@@ -3,6 +3,7 @@
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{Diagnosis, Finding, Remedy, RemedyEffect, Symptom};
 use lockstep_analysis::guarantee::{Promise, Verdict};
+use lockstep_scenario::Evidence;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
@@ -33,7 +34,8 @@ pub fn diagnosis_json(
         "symptoms": symptoms,
         "guarantees": guarantees,
         "summary": super::summary::serialize(&diagnosis.summary),
-        "conclusive": diagnosis.summary.is_conclusive(),
+        "conclusive": diagnosis.summary.is_conclusive()
+            && !scenario.is_untested(&Evidence::of(session, until_ms, true)),
         "notes": english(session.world()).reservations(session, diagnosis),
         "unaddressed": english(session.world()).unaddressed(&diagnosis.plan),
         "plan": diagnosis.after.as_ref().map(|_| plan_json(diagnosis, session, scenario)),

@@ -1,7 +1,7 @@
 //! `lockstep check`: runs scenarios and verifies their expectations.
 
 use clap::{ArgMatches, Command};
-use lockstep_api::json::check::{check_json, failures, statement};
+use lockstep_api::json::check::{check_json, statement};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::expectations::happened;
 use lockstep_scenario::{Evidence, Judged};
@@ -37,16 +37,16 @@ fn check_file(
     console: &mut Console,
 ) -> Option<Outcome> {
     let text = console.text();
-    let scenario = input::open(input, report, console)?;
+    let scenario = input::load(input::read(input, report, console)?, report, console)?;
     let program = &scenario.program;
-    for warning in scenario.long_headings() {
-        report.warning(warning, &scenario.source, console);
-    }
     // A rejected statement is one of the failures.
     let session = scenario.run_until(program.until_ms, report, console).ok()?;
     let evidence = Evidence::of(&session, program.until_ms, true);
-    scenario.warn_about_run(&evidence, report, console);
-    let failures = console.progress(&text.analysing(&report.file), || failures(program, &evidence));
+    let (failures, warnings) =
+        console.progress(&text.analysing(&report.file), || scenario.check(&evidence));
+    for warning in warnings {
+        report.warning(warning, &scenario.source, console);
+    }
     let passed = failures.is_empty() && !(strict && report.warning_count() > 0);
 
     if json {
@@ -55,12 +55,14 @@ fn check_file(
         let file = &report.file;
         for failure in &failures {
             let statement = statement(failure, &scenario);
-            let message = match failure.judged {
-                Judged::Expectation(_) => text.expected(statement),
-                Judged::Refusal(..) => text.refused(statement),
+            let detail = happened(failure, &evidence, text.0);
+            let (message, detail) = match failure.judged {
+                Judged::Expectation(_) => (text.expected(statement), text.happened(&detail)),
+                Judged::Refusal(..) => (text.refused(statement), text.happened(&detail)),
+                Judged::Untested(_) => (text.not_tested(statement), detail),
             };
             console.out(&format!("{file}:{}: {message}", failure.line));
-            console.out(&format!("    {}", text.happened(&happened(failure, &evidence, text.0))));
+            console.out(&format!("    {detail}"));
         }
         let expectations = text.expectations(program.expectations.len());
         console.out(&match failures.len() {

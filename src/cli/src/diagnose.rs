@@ -69,7 +69,8 @@ fn diagnose_file(
         });
     scenario.warn_about_run(&Evidence::of(&session, until_ms, true), report, console);
 
-    let cannot_tell = diagnosis.summary.sent == 0 || !diagnosis.summary.is_conclusive();
+    let cannot_tell =
+        report.is_untested() || diagnosis.summary.sent == 0 || !diagnosis.summary.is_conclusive();
     let of_order = order.groups.iter().filter_map(Negative::of_order);
     let mut negatives = of_order.chain(cannot_tell.then_some(Negative::CannotTell));
     let allowed = Negative::allowed(matches);
@@ -86,6 +87,11 @@ fn diagnose_file(
     if options::is_json(matches) {
         report.result = diagnosis_json(&diagnosis, verdicts.as_deref(), &session, &scenario);
         add_order(&mut report.result, &order);
+        return Some(outcome);
+    }
+
+    if report.is_untested() && diagnosis.findings.is_empty() {
+        console.out(console.text().untested_scenario());
         return Some(outcome);
     }
 

@@ -11,7 +11,7 @@ use lockstep_i18n::number;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::spelling::unify_line_breaks;
 use lockstep_scenario::{
-    decode, encoding_notice, load, recognize, unexpected_refusals, Evidence, Judged,
+    decode, encoding_notice, recognize, unexpected_refusals, Evidence, Judged,
 };
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -207,20 +207,23 @@ pub(crate) fn read_any(
     text.map_err(|issue| report.error(issue, console)).ok()
 }
 
-/// Turns text into a program and reports the warnings that need no run. On failure, reports the errors and returns `None`.
+/// Like [`load`], and reports the warnings that need no run.
 pub(crate) fn compile(
     source: String,
     report: &mut Report,
     console: &mut Console,
 ) -> Option<Scenario> {
-    match load(&source) {
-        Ok(program) => {
-            let scenario = Scenario { source, program };
-            for warning in scenario.source_warnings() {
-                report.warning(warning, &scenario.source, console);
-            }
-            Some(scenario)
-        }
+    let scenario = load(source, report, console)?;
+    for warning in scenario.source_warnings() {
+        report.warning(warning, &scenario.source, console);
+    }
+    Some(scenario)
+}
+
+/// Turns text into a program. On failure, reports the errors and returns `None`.
+pub(crate) fn load(source: String, report: &mut Report, console: &mut Console) -> Option<Scenario> {
+    match lockstep_scenario::load(&source) {
+        Ok(program) => Some(Scenario { source, program }),
         Err(errors) => {
             report.source_errors(&source, &errors, console);
             None

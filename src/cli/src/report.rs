@@ -65,6 +65,11 @@ impl Report {
         self.notices.push(issue);
     }
 
+    /// Whether a warning says that the run may differ from its scenario.
+    pub(crate) fn is_untested(&self) -> bool {
+        self.warnings.iter().any(Issue::leaves_untested)
+    }
+
     pub(crate) fn warning_count(&self) -> usize {
         self.warnings.len()
     }

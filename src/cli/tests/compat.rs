@@ -41,7 +41,7 @@ fn workspace(name: &str) -> PathBuf {
     for (file, text) in [
         ("healthy.scn", "topic    orders 1 queue\n"),
         ("unformatted.scn", "topic orders 1 queue\n"),
-        ("failing.scn", "topic orders FIFO\nproducer p1\nat 1s p1 sends A1\nexpect A1 handled\n"),
+        ("failing.scn", "topic orders\nproducer p1\nat 1s p1 sends A1\nexpect A1 handled\n"),
         ("invalid.scn", "topik orders\n"),
         ("warning.scn", "topic orders\nset consumeTimeout 15\n"),
         (

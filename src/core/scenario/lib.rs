@@ -72,7 +72,7 @@ pub use syntax::reference::reference;
 pub use syntax::slot::{NameKind, SlotRow, SLOTS};
 pub use syntax::span::{Eol, Name, Span, Spanned};
 pub use syntax::value::{label as parse_label, time as parse_time, write_time};
-pub use warning::{encoding_notice, warnings, Warning, WarningKind};
+pub use warning::{encoding_notice, fail_untested, warnings, Untested, Warning, WarningKind};
 
 /// The rules for lines and words of scenario source, for the readers of related text formats.
 pub mod spelling {

@@ -133,7 +133,9 @@ export interface CheckResult {
 }
 
 export interface Failure {
-  code: 'expectation-failed' | 'statement-rejected';
+  code: 'expectation-failed' | 'statement-rejected' | 'not-tested';
+  /** For `not-tested`, the code of the warning that gives the reason. */
+  warning?: string;
   line: number;
   statement: string;
   /** What happened instead. */

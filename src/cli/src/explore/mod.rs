@@ -15,6 +15,7 @@ use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explore::ExploreText;
 use lockstep_i18n::order::OrderWords;
 use lockstep_i18n::{number, Locale};
+use lockstep_scenario::Evidence;
 use serde_json::{json, Value};
 
 use crate::commands::CommandResult;
@@ -113,6 +114,8 @@ fn explore(
     let source = &scenario.source;
     // A scenario that `check` cannot finish is an error here too.
     let session = scenario.simulate(scenario.program.until_ms, report, console).ok()?;
+    let run = Evidence::of(&session, scenario.program.until_ms, true);
+    scenario.warn_about_run(&run, report, console);
     let search = console
         .progress(&text.simulating(&report.file), || Search::new(source, request.options.clone()))
         .map_err(|errors| report.source_errors(source, &errors, console))
@@ -123,7 +126,7 @@ fn explore(
     let groups = if has_order { GroupOrder::all(&session, source) } else { Vec::new() };
     let mut negatives: Vec<Negative> = groups.iter().filter_map(Negative::of_order).collect();
 
-    let untested = untested(&search, ExploreText(console.locale));
+    let untested = untested(&search, report, text);
     negatives.extend(untested.map(|_| Negative::CannotTell));
     let is_broken = negatives.contains(&Negative::Broken);
     let doubt = untested.or(is_broken.then(|| ExploreText(console.locale).already_broken()));
@@ -143,13 +146,14 @@ fn explore(
 }
 
 /// Says why a search cannot test its scenario, if it cannot.
-fn untested(search: &Search, words: ExploreText) -> Option<&'static str> {
+fn untested(search: &Search, report: &Report, text: CliText) -> Option<&'static str> {
+    let words = ExploreText(text.0);
     if !search.has_goals() {
         Some(words.nothing_promised())
     } else if !search.has_deliveries() {
         Some(words.nothing_delivered())
     } else {
-        None
+        report.is_untested().then(|| text.untested_scenario())
     }
 }
 

@@ -26,3 +26,4 @@ mod summary;
 mod sweep;
 mod trace;
 mod tutorial;
+mod untested;

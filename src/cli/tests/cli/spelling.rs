@@ -44,22 +44,25 @@ fn a_statement_after_a_soft_line_break_is_checked_and_quoted() {
 }
 
 #[test]
-fn an_expectation_without_evidence_passes_with_a_warning_unless_strict() {
+fn an_expectation_without_evidence_fails() {
     let source =
         GOOD.replace("consumer c1 in billing", "").replace("A1 handled at 3s", "order kept");
     let folder = Folder::new(&[("a.scn", &source), ("empty.scn", "")]);
-    assert!(folder.run("check a.scn").exits(0).err.starts_with("a.scn:9:10: warning: "));
-    let call = folder.run("check --strict --json a.scn empty.scn").exits(1);
-    let warnings = column(&call.json()["files"], "warnings");
-    assert_eq!(column(&warnings[0], "code"), json!(["no-evidence"]));
-    assert_eq!(column(&warnings[1], "code"), json!(["no-statements"]));
+    assert!(folder.run("check a.scn").exits(1).out.starts_with("a.scn:9: not tested: "));
+
+    for (file, warning) in [("a.scn", "no-evidence"), ("empty.scn", "no-statements")] {
+        let result = folder.run(&format!("check --json {file}")).exits(1).result();
+        assert_eq!(column(&result["failures"], "warning"), json!([warning]));
+    }
 }
 
 #[test]
 fn commands_that_run_a_scenario_warn_about_its_source() {
     let folder = Folder::new(&[("a.scn", &GOOD.replace("sends A1", "sends A1 A2B1"))]);
-    for command in ["check a.scn", "trace a.scn", "diagnose a.scn", "explain a.scn A1"] {
-        let call = folder.run(command).exits(0);
+    assert_contains(&folder.run("check a.scn").exits(1).out, "`A2B1` is read as");
+
+    for (command, code) in [("trace a.scn", 0), ("diagnose a.scn", 1), ("explain a.scn A1", 0)] {
+        let call = folder.run(command).exits(code);
         assert_eq!(call.err.matches("warning: `A2B1`").count(), 1, "{command}: {call:?}");
     }
 }

@@ -19,6 +19,7 @@ pub(crate) use lookup::Lookup;
 use crate::program::{Goal, Program};
 use crate::syntax::condition::{Condition, Term};
 use crate::syntax::events::RefusalKind;
+use crate::warning::Warning;
 
 /// Three-valued result of a condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -202,6 +203,8 @@ pub enum Judged {
     Expectation(usize),
     /// A command that was rejected unexpectedly, with its journal index.
     Refusal(u32, Refusal),
+    /// A line that the run does not test as it is written, for the reason of this warning.
+    Untested(Warning),
 }
 
 /// The check result for one source line.
@@ -209,9 +212,9 @@ pub enum Judged {
 pub struct Verdict {
     /// Line, from 1.
     pub line: u32,
-    /// The expectation or rejected command that was checked.
+    /// What was checked.
     pub judged: Judged,
-    /// The result. An unexpected rejection always fails.
+    /// The result. Only an expectation can hold.
     pub finding: Evaluation,
 }
 

@@ -223,6 +223,8 @@ const WARNINGS: &str = r"
 
 A warning marks source that is valid but probably does not do what its author meant. It does not change the run, and a source with errors has no warnings.
 
+What was not tested does not pass. `lockstep check` and the editor therefore make a failure of each warning, unless the result is right anyway: `ignored-line-break`, `missing-setting`, `ambiguous-question`, a clamped constant, an unused tag and an empty time chart. If the run itself may differ from the source, `diagnose` and `explore` give no all-clear either.
+
 | Code | Cause | Needs a run |
 |---|---|---|
 | `no-statements` | The source has no declarations or actions. | no |
@@ -232,7 +234,7 @@ A warning marks source that is valid but probably does not do what its author me
 | `unusual-number` | A number does not have the [usual form](#usual-values), as in `1,500s`. The warning gives the reading. | no |
 | `ignored-line-break` | A line break other than LF and CR is read as a space, because the source has errors if it ends the line. | no |
 | `invisible-character` | A quoted value contains an invisible character. | no |
-| `unused-option` | A group option belongs to a client (4.x or gRPC) that none of the group's consumers uses, an option of one kind of listener is given to the other, a group of gRPC consumers is `orderly` instead of `fifo`, or `consumeThreadMax` is given without `consumeThreadMin`. | no |
+| `unused-option` | A group option belongs to a client (4.x or gRPC) that none of the group's consumers uses, an option of one kind of listener is given to the other, a group of gRPC consumers is `orderly` instead of `fifo`, `consumeThreadMax` is given without `consumeThreadMin`, or a load cannot have `the same keys`. | for a load |
 | `missing-setting` | `lockInStrictMode` is on and `totalReplicas` is above 1, but `enableSlaveActingMaster` is off. | no |
 | `release-not-modelled` | The `model` line names a release that is not modelled. The warning names the one that is simulated. | no |
 | `constant-unit` | A constant in seconds or minutes is given as a bare number, or a constant that is not a time is given as a duration. | no |
@@ -240,7 +242,7 @@ A warning marks source that is valid but probably does not do what its author me
 | `empty-range` | A time range in an expectation ends before it starts. | no |
 | `ambiguous-question` | The `\|\|` that ends a question may be part of a tag expression. | no |
 | `unused-variation` | A `variation` applies to no choice of its exercise. | no |
-| `rejected-sends` | The type of a topic rejects every message that is sent to it, in a scenario without expectations. | yes |
+| `rejected-sends` | The type of a topic rejects every message that is sent to it, and no expectation says that a message is `refused` or `not stored`. | yes |
 | `after-the-run` | An expectation holds, but names a time after the end of the run and is not fully tested. | yes |
 | `no-evidence` | An expectation holds only because none of its messages was delivered, or because the delivered messages have no message group. | yes |
 | `unused-name` | A message label, a declared or expected series, or one of the tags of a subscription matches no message of the run. | yes |

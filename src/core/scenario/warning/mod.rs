@@ -12,6 +12,7 @@ mod source;
 mod values;
 mod variations;
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 pub use encoding::encoding_notice;
@@ -21,7 +22,7 @@ use lockstep_sim::model::Version;
 
 use crate::compile::compile;
 use crate::diagnostic::Fix;
-use crate::expect::Evidence;
+use crate::expect::{Evaluation, Evidence, Instead, Judged, State, Verdict};
 use crate::input::Normalized;
 use crate::syntax::action::Action;
 use crate::syntax::ast::{Line, Scenario, Statement};
@@ -119,6 +120,17 @@ pub enum WarningKind {
     EverySendRejected(String, &'static str),
     /// No choice of the exercise has the text that a `variation` replaces, or the result is invalid.
     UnusedVariation,
+    /// A load `with the same keys` has new ones, because it cannot continue the previous load.
+    NewKeys,
+}
+
+/// What a [`Warning`] leaves untested, so that it must not pass.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Untested {
+    /// The claim on its line. The run itself is the one that the source describes.
+    Claim,
+    /// The scenario, because the run may differ from what its author wrote.
+    Scenario,
 }
 
 impl Warning {
@@ -128,6 +140,51 @@ impl Warning {
 
     fn with_fix(self, replacement: String) -> Self {
         Self { fix: Some(Fix { span: self.span, replacement }), ..self }
+    }
+
+    /// Returns what is untested; `None` if the result is right anyway.
+    pub fn untested(&self) -> Option<Untested> {
+        match self.kind {
+            WarningKind::Clamped(..)
+            | WarningKind::StrictLocksWithoutActingMaster
+            | WarningKind::UnknownTag(_)
+            | WarningKind::IgnoredLineBreak(_)
+            | WarningKind::ReadAsGbk(_)
+            | WarningKind::EmptyChart(_)
+            | WarningKind::BarsInQuestion => None,
+
+            WarningKind::EmptyRange
+            | WarningKind::AfterTheRun(_)
+            | WarningKind::NothingDelivered
+            | WarningKind::NoOrderedMessages
+            | WarningKind::UnknownSeries(_)
+            | WarningKind::UnusedVariation => Some(Untested::Claim),
+
+            WarningKind::NoStatements
+            | WarningKind::AbsorbedStatements(_)
+            | WarningKind::JoinedLabels(_)
+            | WarningKind::InvisibleCharacter(_)
+            | WarningKind::UnusualValue(..)
+            | WarningKind::UnusualNumber(..)
+            | WarningKind::NotMilliseconds(..)
+            | WarningKind::NotADuration(..)
+            | WarningKind::RoundedUp(..)
+            | WarningKind::RetryMaxTimesMinusOne
+            | WarningKind::ThreadMax
+            | WarningKind::OnlyForClassic(..)
+            | WarningKind::OnlyForGrpc(..)
+            | WarningKind::OnlyForOrderly(..)
+            | WarningKind::OnlyForConcurrent(_)
+            | WarningKind::OrderlyWithGrpc
+            | WarningKind::NewerSetting(..)
+            | WarningKind::ActingMasterWithGrpc
+            | WarningKind::ReleaseNotModelled(_)
+            | WarningKind::UnknownMessage(_)
+            | WarningKind::UnusedSeries(_)
+            | WarningKind::UnfinishedLoad(..)
+            | WarningKind::NewKeys
+            | WarningKind::EverySendRejected(..) => Some(Untested::Scenario),
+        }
     }
 
     /// Returns a stable identifier for the kind of warning.
@@ -141,6 +198,7 @@ impl Warning {
             | WarningKind::NewerSetting(..)
             | WarningKind::ActingMasterWithGrpc
             | WarningKind::OrderlyWithGrpc
+            | WarningKind::NewKeys
             | WarningKind::OnlyForClassic(..)
             | WarningKind::OnlyForOrderly(..)
             | WarningKind::OnlyForConcurrent(_)
@@ -197,6 +255,21 @@ pub fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Vec<Warning> {
     found.extend(options::thread_max(text, scenario));
     found.order_by_key(|warning| warning.span.start);
     found
+}
+
+/// Adds a failure for each warning that leaves something untested. It replaces a pass on its line.
+pub fn fail_untested(verdicts: &mut Vec<Verdict>, warnings: &[Warning]) {
+    let untested = || warnings.iter().filter(|warning| warning.untested().is_some());
+    let lines: BTreeSet<u32> = untested().map(|warning| warning.span.line).collect();
+    verdicts
+        .retain(|verdict| verdict.finding.state != State::Holds || !lines.contains(&verdict.line));
+
+    verdicts.extend(untested().map(|warning| Verdict {
+        line: warning.span.line,
+        judged: Judged::Untested(warning.clone()),
+        finding: Evaluation { state: State::Fails, instead: Instead::Facts, facts: Vec::new() },
+    }));
+    verdicts.order_by_key(|verdict| verdict.line);
 }
 
 /// Iterates over the lines with their positions.

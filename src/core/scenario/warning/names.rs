@@ -1,8 +1,9 @@
 //! Warnings about messages, series and tags that a run never has, and about loads that it cuts
-//! short. The compiler cannot check these names, because a load generates its own.
+//! short or gives new keys. The compiler cannot check these names, because a load generates its own.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Label;
 
 use super::{actions, whole, Warning, WarningKind};
@@ -24,6 +25,7 @@ pub(super) fn check(scenario: &Scenario, program: &Program, run: &Evidence<'_>) 
     if actions(scenario).any(|(_, _, action)| matches!(action, Action::Load { .. })) {
         found.extend(unknown_messages(scenario, program, run));
         found.extend(unfinished_loads(scenario, run));
+        found.extend(loads_with_new_keys(scenario, run));
     }
     found
 }
@@ -94,6 +96,22 @@ fn unfinished_loads(scenario: &Scenario, run: &Evidence<'_>) -> Vec<Warning> {
         }
     }
     found
+}
+
+fn loads_with_new_keys(scenario: &Scenario, run: &Evidence<'_>) -> Vec<Warning> {
+    let names = &run.world.shared.names;
+    let mut starts = BTreeSet::new();
+    for producer in run.world.producers.iter() {
+        let name = &*names.producers[producer.id.index()];
+        starts.extend(producer.uncontinued_loads().map(|at_ms| (name, at_ms)));
+    }
+
+    let has_new_keys = |(_, at_ms, action): &(_, Ms, &Action)| {
+        matches!(action, Action::Load { producer, same_keys: true, .. }
+            if starts.contains(&(&*producer.value, *at_ms)))
+    };
+    let loads = actions(scenario).filter(has_new_keys);
+    loads.map(|(line, ..)| Warning::new(whole(line), WarningKind::NewKeys)).collect()
 }
 
 /// Returns the series of the messages that statements name. A load uses none that is declared.

@@ -8,10 +8,12 @@ use crate::expect::Evidence;
 use crate::program::Program;
 use crate::syntax::action::Action;
 use crate::syntax::ast::Scenario;
+use crate::syntax::condition::{Term, Who};
+use crate::syntax::events::MessageEvent;
 
 pub(super) fn check(scenario: &Scenario, program: &Program, run: &Evidence<'_>) -> Vec<Warning> {
-    // Expectations fail if the rejection is not meant.
-    if !program.expectations.is_empty() {
+    let mut terms = program.expectations.iter().flat_map(|one| one.condition.terms());
+    if terms.any(|term| provides_for_rejection(&term.value)) {
         return Vec::new();
     }
 
@@ -43,4 +45,11 @@ pub(super) fn check(scenario: &Scenario, program: &Program, run: &Evidence<'_>) 
         }
     }
     found
+}
+
+/// Whether a term says that a send fails, or that a message is not stored.
+fn provides_for_rejection(term: &Term) -> bool {
+    let Term::Messages { who, negated, event, .. } = term else { return false };
+    let denies = *negated || *who == Who::None;
+    *event == if denies { MessageEvent::Stored } else { MessageEvent::Refused }
 }

@@ -239,6 +239,16 @@ impl Producer {
         true
     }
 
+    /// Iterates over the start times of the loads that asked for the same keys, but got new ones.
+    pub fn uncontinued_loads(&self) -> impl Iterator<Item = Ms> + '_ {
+        let previous =
+            [None].into_iter().chain(self.loads.iter().map(|one| Some(one.first_series)));
+        let pairs = self.loads.iter().zip(previous);
+        pairs
+            .filter(|(one, previous)| one.load.same_keys && *previous != Some(one.first_series))
+            .map(|(one, _)| one.since_ms)
+    }
+
     /// Handles a timer.
     pub(crate) fn on_timer(&mut self, shared: &mut Shared, timer: ProducerTimer) {
         match timer {

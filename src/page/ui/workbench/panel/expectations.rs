@@ -74,20 +74,28 @@ fn expected(lesson: Option<&str>) -> Vec<String> {
 /// Describes the verdicts of a run. `lesson` is the source of the unedited lesson, if any.
 pub(crate) fn verdict_views(
     verdicts: &[Verdict],
-    program: &Program,
+    (source, program): (&str, &Program),
     session: &Session,
     lesson: Option<&str>,
     locale: Locale,
 ) -> Vec<VerdictView> {
     let before = expected(lesson);
     let speaker = Speaker { world: session.world(), locale };
+    let violations = session.violations();
     let views = verdicts.iter().map(|verdict| {
         let finding = &verdict.finding;
         let facts = finding.facts.iter().filter_map(|index| session.facts().get(*index));
-        let text = match &verdict.judged {
-            Judged::Expectation(index) => program.expectations[*index].text.clone(),
-            Judged::Refusal(_, refusal) => speaker.refusal(refusal),
+        let observed =
+            || expectations::instead(&speaker, &finding.instead, finding.facts.len(), violations);
+        let (text, instead) = match &verdict.judged {
+            Judged::Expectation(index) => (program.expectations[*index].text.clone(), observed()),
+            Judged::Refusal(_, refusal) => (speaker.refusal(refusal), observed()),
+            Judged::Untested(warning) => {
+                let written = source.get(warning.span.start..warning.span.end).unwrap_or_default();
+                (written.to_owned(), Some(EditorText(locale).not_tested().to_owned()))
+            }
         };
+
         VerdictView {
             line: verdict.line,
             was: finding.state == State::Fails && before.contains(&text),
@@ -97,12 +105,7 @@ pub(crate) fn verdict_views(
                 State::Fails => Some(false),
                 State::Open => None,
             },
-            instead: expectations::instead(
-                &speaker,
-                &finding.instead,
-                finding.facts.len(),
-                session.violations(),
-            ),
+            instead,
             facts: facts.map(|r| (r.at_ms, speaker.record(r, None))).take(MAX_FACTS).collect(),
         }
     });

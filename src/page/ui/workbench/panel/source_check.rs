@@ -115,6 +115,7 @@ impl Check {
                     self.warnings =
                         Rc::new(lockstep_scenario::warnings(&self.text, Some(&evidence)));
                 }
+                lockstep_scenario::fail_untested(&mut self.verdicts, &self.warnings);
                 return Status::Done;
             }
         };
@@ -128,7 +129,13 @@ impl Check {
         let is_done = status == Status::Done;
         let verdicts = is_done.then(|| {
             let lesson = self.lesson.as_deref();
-            Rc::new(verdict_views(&self.verdicts, &self.program, session, lesson, self.locale))
+            Rc::new(verdict_views(
+                &self.verdicts,
+                (&self.text, &self.program),
+                session,
+                lesson,
+                self.locale,
+            ))
         });
         let checked = Checked {
             text: Rc::clone(&self.text),
