@@ -77,14 +77,8 @@ crate::catalogue! {
 pub fn sentence(locale: Locale, problem: &Diagnostic) -> String {
     let text = ProblemText(locale);
     let fix = problem.fix.as_ref().map(|fix| fix.replacement.as_str());
-    if let DiagnosticKind::UnknownName { kind: NameKind::Consumer, name, instead: None } =
-        &problem.kind
-    {
-        let is_label = name.starts_with(|c: char| c.is_ascii_uppercase())
-            && lockstep_scenario::parse_label(name).is_some();
-        if is_label && !fix.is_some_and(|fix| fix.eq_ignore_ascii_case(name)) {
-            return text.full_stop(&InputText(locale).message_as_consumer(name));
-        }
+    if let Some(what) = crate::guesses::misplaced_label(locale, problem) {
+        return text.full_stop(&what);
     }
     let misspelt = || match (&problem.kind, fix) {
         (DiagnosticKind::Expected { found: Some(word), .. }, Some(fix)) => {

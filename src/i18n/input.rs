@@ -56,7 +56,6 @@ crate::catalogue! {
         unusual_number(written: &str, reading: &str) = "`{written}` is ambiguous and is read as `{reading}`. Write it without thousands separators, and use `.` for decimals", "`{written}` 有歧义，已解析为 `{reading}`。请不要使用千位分隔符，并用 `.` 作小数点";
         ignored_line_break(code: &str) = "The line break character {code} is read as a space, because the scenario has errors if it ends the line. Replace it with a space or an ordinary line break", "换行字符 {code} 被当作空格处理，因为若在此处换行，场景将出现错误。请将其替换为空格或普通换行";
         read_as_gbk(sample: &str) = "This file is not UTF-8 and was read as GBK, which gives `{sample}`. If that is not the intended text, save the original file as UTF-8", "此文件不是 UTF-8 编码，已按 GBK 读取，得到 `{sample}`。如果这不是原本的文字，请将原文件另存为 UTF-8";
-        message_as_consumer(label: &str) = "Unknown consumer `{label}`. If you mean a message whose listener call does not return, write `{label} takes 1h`", "未知的消费者 `{label}`。如果指的是监听器调用迟迟不返回的消息，请写 `{label} takes 1h`";
         stray_punctuation(marks: &str, word: &str) = "Remove the punctuation `{marks}` from `{word}`", "请删除 `{word}` 中的标点 `{marks}`";
         other_setting(name: &str) = "`{name}` is not among the RocketMQ and Spring settings that Lockstep models", "`{name}` 不在 Lockstep 支持模拟的 RocketMQ 和 Spring 配置项之列";
         remove_setting(what: &str) = "{what}. Remove it, or look for an equivalent in the language reference", "{what}。请删除该配置，或在语言参考中查找对应的写法";

@@ -75,3 +75,25 @@ fn json_gives_the_code_line_and_evidence_of_each_failure() {
     assert_eq!(column(&results[1]["failures"], "code"), json!(["statement-rejected"]));
     assert_eq!(results[2]["failures"], json!([]));
 }
+
+#[test]
+fn a_newcomers_guess_gets_a_statement_that_works() {
+    let cases = [
+        ("at 3s A1 fails 50%", 7, "at 0s A1 fails once", "`A1 fails once`"),
+        ("at 4s sleep 2s", 7, "run until 6s", "`run until TIME`"),
+        ("expect no duplicates", 11, "expect every message handled once", "handled once`"),
+        ("expect A1 before A2", 11, "expect A1 A2 handled in this order", "in this order`"),
+        ("expect order guaranteed", 14, "expect order kept", "--fail-on not-guaranteed`"),
+    ];
+    let shop = GOOD.replace("sends A1", "sends A1 A2").replace("expect   A1 handled at 3s\n", "");
+
+    for (guess, column, statement, advice) in cases {
+        let folder = Folder::new(&[("a.scn", &format!("{shop}{guess}\n"))]);
+        let errors = folder.run("check a.scn").exits(2).err;
+        assert_contains(&errors, &format!("a.scn:9:{column}: error:"));
+        assert_contains(&errors, advice);
+
+        folder.write("a.scn", format!("{shop}{statement}\n"));
+        folder.run("check a.scn").exits(0);
+    }
+}

@@ -12,7 +12,7 @@ use super::span::SourceLine;
 use super::{constant, value};
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
 
-/// Detects an action with the verb before its subject: `stop c1`. Otherwise the verb would be
+/// Detects an action with the verb before its subject or a duration: `stop c1`. Otherwise the verb would be
 /// parsed as an undeclared name and the error would point at the real subject.
 fn verb_first(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic> {
     let Matcher { declared, grammar, misses, place, .. } = reading;
@@ -28,7 +28,7 @@ fn verb_first(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic>
         return None;
     }
     let named = declared.kind(name.text()?);
-    if named.is_none() && !declared.is_label(name.raw) {
+    if named.is_none() && !declared.is_label(name.raw) && value::time(name.raw).is_none() {
         return None;
     }
     let kind = DiagnosticKind::VerbFirst { verb: verb.raw.to_owned() };
