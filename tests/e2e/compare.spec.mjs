@@ -156,7 +156,7 @@ test('ordered and concurrent: the broken order is in the head of its run', async
 });
 
 test('a link compares with 5.5', async ({ page }) => {
-  await beside(page, `s=${POISON}&t=3000&c=model-5.5`, 3_000);
+  await page.goto(`./#s=${POISON}&t=3000&c=model-5.5`);
   await expect(page.locator('.pair-head h2')).toHaveText(['RocketMQ 5.3', 'RocketMQ 5.5']);
 });
 
