@@ -6,15 +6,24 @@ use super::source::paths;
 use crate::support::files_below;
 
 /// Modules of `lockstep-sim`. Each may import only those before it.
-const SIM_LAYERS: [&str; 9] =
-    ["base", "model", "rules", "protocol", "runtime", "nodes", "world", "monitor", "session"];
+const SIM_LAYERS: [&str; 10] = [
+    "base",
+    "model",
+    "rules",
+    "protocol",
+    "runtime",
+    "nodes",
+    "world",
+    "monitor",
+    "session",
+    "processed",
+];
 /// Modules of `lockstep-analysis`. Each may import only those before it.
-const ANALYSIS_LAYERS: [&str; 19] = [
+const ANALYSIS_LAYERS: [&str; 18] = [
     "work",
     "command_index",
     "index",
     "change",
-    "processed",
     "status",
     "problem",
     "measure",

@@ -3,4 +3,5 @@
 mod diagram;
 mod itinerary;
 mod processed;
+mod processed_rows;
 mod routing;

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::explain::{reason, Reason, Run, SkippedBy};
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::{Entry, Mark, Processed, Row};
 use lockstep_sim::base::ids::{GroupId, MsgId, SeriesId, TopicId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::ViolationKind;
+use lockstep_sim::processed::{Entry, Mark, Processed, Row};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;

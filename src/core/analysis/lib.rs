@@ -14,7 +14,6 @@ pub mod limits;
 mod measure;
 pub mod order;
 mod problem;
-pub mod processed;
 mod status;
 pub mod summary;
 pub mod sweep;

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::model::Blocking;
+use lockstep_sim::processed::{Disorder, Mark, Tally};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
@@ -15,7 +16,6 @@ use crate::measure::{
     blocks_queue, broker_lags, is_retrying, mismatched_transactions, thread_count, Backlog,
     BrokerLag, Detail, Measurement, Occurrence, SymptomKind, Unstored, MIN_STALL_MS, POISON,
 };
-use crate::processed::{Disorder, Mark, Tally};
 use crate::status::config_history;
 
 /// Number of intervals of a lag series. Each contributes its lowest and its highest value.

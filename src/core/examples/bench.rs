@@ -5,8 +5,8 @@
 use std::time::Instant;
 
 use lockstep_analysis::order::{OrderCheck, OrderVerdict};
-use lockstep_analysis::processed::Processed;
 use lockstep_scenario::{load, play};
+use lockstep_sim::processed::Processed;
 
 const ORDERED: &str = "topic t 8 queues
 group g reads t orderly, handles in 5ms, from first

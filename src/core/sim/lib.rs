@@ -11,6 +11,7 @@ pub mod base;
 pub mod model;
 pub mod monitor;
 pub mod nodes;
+pub mod processed;
 pub mod protocol;
 pub mod rules;
 pub mod runtime;

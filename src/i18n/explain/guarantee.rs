@@ -2,8 +2,8 @@
 
 use lockstep_analysis::diagnose::{Diagnosis, SymptomKind};
 use lockstep_analysis::guarantee::{can_await_termination, Missing, Promise, Verdict};
-use lockstep_analysis::processed::Disorder;
 use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::processed::Disorder;
 
 use crate::deployment::DeploymentText;
 use crate::order::OrderText;

@@ -15,9 +15,9 @@ use lockstep_analysis::diagnose::{
     RunOrder, SymptomKind, Unaddressed,
 };
 use lockstep_analysis::guarantee::Missing;
-use lockstep_analysis::processed::Disorder;
 use lockstep_analysis::summary::Summary;
 use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::processed::Disorder;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 pub(crate) use remedy::is_only_trade_off;

@@ -2,9 +2,9 @@
 
 use lockstep_analysis::explain::{reason, Reason, Run};
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::{Entry, Mark, Processed};
 use lockstep_scenario::{achieved, Evidence, Program};
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::processed::{Entry, Mark, Processed};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 

@@ -1,8 +1,8 @@
 //! The state of a message in one place: a producer, a queue, a consumer or the Processed column.
 
-use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::processed::Mark;
 use lockstep_view::diagram::{SlotState, TokenState};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

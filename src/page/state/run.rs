@@ -11,8 +11,8 @@ use std::rc::Rc;
 
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::{Processed, QueueStall};
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms};
+use lockstep_sim::processed::{Processed, QueueStall};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::diagram::{DiagramView, QueueView};

@@ -1,7 +1,7 @@
 //! The stalls that the timeline underlines.
 
-use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::processed::Processed;
 use lockstep_sim::world::World;
 use lockstep_view::timeline::{RowKey, Window, OPEN_MS};
 

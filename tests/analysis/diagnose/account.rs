@@ -3,13 +3,13 @@
 use lockstep_analysis::diagnose::SymptomKind;
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::Processed;
 use lockstep_analysis::summary::Summary;
 use lockstep_i18n::summary::{verdict, Reporter};
 use lockstep_i18n::Locale;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::processed::Processed;
 use lockstep_sim::session::Session;
 
 use super::reported_cases::{case, diagnosed};

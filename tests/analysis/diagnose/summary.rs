@@ -2,10 +2,10 @@
 //! Processed column and the order verdict.
 
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::{Processed, Row};
 use lockstep_analysis::summary::{Figures, Summary};
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::GroupId;
+use lockstep_sim::processed::{Processed, Row};
 
 use crate::analysis::helpers::{fifo, map_corpus};
 

@@ -2,10 +2,10 @@
 
 use lockstep_analysis::guarantee::{verdicts as guarantees, Promise};
 use lockstep_analysis::order::{FlawKind, OrderCheck, OrderVerdict, Unchecked};
-use lockstep_analysis::processed::Processed;
 use lockstep_i18n::order::OrderWords;
 use lockstep_i18n::Locale;
 use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::processed::Processed;
 
 use super::{assert_breaks, run, verdicts};
 use crate::support::texts;

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::processed::Tally;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
 use crate::explain::Refinement;
 use crate::measure::Measurement;
-use crate::processed::Tally;
 use crate::status::start_offset;
 
 /// The time that an ordinary restart of a consumer may take.

@@ -1,11 +1,11 @@
 //! Changes that can be made in production, with their measured effects.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, TopicId};
+use lockstep_sim::processed::Disorder;
 
 use super::SymptomKind;
 use crate::counterfactual::Change;
 use crate::measure::Throughput;
-use crate::processed::Disorder;
 
 /// A change to an application or to RocketMQ's configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::monitor::invariants::{Checks, ViolationKind};
+use lockstep_sim::processed::LiveOutcomes;
 use lockstep_sim::protocol::command::{Command, Label};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::pop::PopFact;
@@ -11,7 +12,6 @@ use lockstep_sim::world::World;
 
 use super::run::Hit;
 use super::Goal;
-use crate::processed::LiveOutcomes;
 
 /// A broken guarantee, with the names that the scenario uses.
 #[derive(Clone, Debug, PartialEq, Eq)]

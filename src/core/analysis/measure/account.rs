@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Add;
 
 use lockstep_sim::base::ids::{MsgId, TopicId};
+use lockstep_sim::processed::{Mark, Tally};
 use lockstep_sim::protocol::fact::{Decision, Fact};
 
 use super::outcomes::is_destroyed;
 use super::unfinished::is_in_flight;
 use super::{Detail, Measurement, Occurrence};
-use crate::processed::{Mark, Tally};
 use crate::status::{ownership, Reason};
 
 /// The number of messages in each state. Every message that an application passed to a producer is

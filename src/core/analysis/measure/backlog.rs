@@ -4,10 +4,10 @@ use std::ops::RangeInclusive;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::processed::{Mark, Tally};
 
 use super::{Measurement, Throughput, WaitKind, Waits};
 use crate::index::Category;
-use crate::processed::{Mark, Tally};
 use crate::status::config_history::is_ordered_at;
 
 /// The shortest wait that is worth reporting.

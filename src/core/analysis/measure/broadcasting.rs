@@ -1,10 +1,10 @@
 //! Measures messages that one broadcasting consumer misses or is stuck at, whatever the others receive.
 
 use lockstep_sim::base::ids::{ClientId, Ms};
+use lockstep_sim::processed::broadcast_consumer;
 use lockstep_sim::protocol::fact::Fact;
 
 use super::{Call, Detail, History, Observer, Occurrence, SymptomKind, MIN_STALL_MS};
-use crate::processed::broadcast_consumer;
 use crate::status::ownership;
 
 impl Observer<'_> {

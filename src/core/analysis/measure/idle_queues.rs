@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::processed::{Processed, Queues};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
 use super::{Observer, MIN_STALL_MS};
-use crate::processed::{Processed, Queues};
 use crate::status::message;
 
 /// A consumer group, or one consumer of a broadcasting group by its first process.

@@ -5,11 +5,11 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::{Ms, TopicId};
+use lockstep_sim::processed::Tally;
 
 use super::backlog::{rise, Passage, LONG_WAIT_MS, MANY};
 use super::throughput::usual_members;
 use super::{Detail, Measurement, Occurrence, SymptomKind, Throughput, WaitKind, Waits};
-use crate::processed::Tally;
 
 /// Minimum duration of traffic for a rate to be meaningful.
 const MIN_TRAFFIC_MS: Ms = 20_000;

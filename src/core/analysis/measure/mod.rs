@@ -2,8 +2,8 @@
 //! and the diagnosis explains them.
 //!
 //! Each symptom has one definition. Duplicates, losses and dead letters are the entries of
-//! [`crate::processed`]; reordering and two owners are the violations that the simulation's monitors
-//! record; stalls are those of the queues in [`crate::processed`], as `stalls.rs` selects them.
+//! [`lockstep_sim::processed`]; reordering and two owners are the violations that the simulation's
+//! monitors record; stalls are those of the processed queues, as `stalls.rs` selects them.
 
 mod account;
 mod backlog;
@@ -37,6 +37,7 @@ pub(crate) use lag::Lag;
 pub(crate) use lag::Proof;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::processed::{Processed, Tally};
 use lockstep_sim::session::Session;
 pub(crate) use occurrence::{Detail, Occurrence};
 pub use occurrence::{Observation, SymptomKind};
@@ -52,9 +53,8 @@ pub(crate) use unfinished::{blocks_queue, is_retrying};
 pub use waits::{WaitKind, Waits};
 
 use crate::index::FactIndex;
-use crate::processed::{Processed, Tally};
-pub(crate) use crate::processed::{LONG_STALL_MS, MIN_STALL_MS};
 use crate::status::Run;
+pub(crate) use lockstep_sim::processed::{LONG_STALL_MS, MIN_STALL_MS};
 
 /// Everything that is measured in a run.
 pub(crate) struct Measurement<'a> {

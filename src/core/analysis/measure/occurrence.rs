@@ -6,10 +6,10 @@ use std::rc::Rc;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::monitor::invariants::Violation;
+use lockstep_sim::processed::Disorder;
 use lockstep_sim::protocol::fact::SendFailure;
 
 use super::{Call, Lag, Stall};
-use crate::processed::Disorder;
 use crate::status::Reason;
 
 /// A kind of symptom.

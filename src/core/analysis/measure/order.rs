@@ -6,11 +6,11 @@ use lockstep_sim::base::ids::{MsgId, SeriesId, TopicId};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::monitor::tracker::Breach;
+use lockstep_sim::processed::{Disorder, Mark, Processed, Tally};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
 use super::{Detail, Observer, Occurrence, Scan, SymptomKind};
-use crate::processed::{Disorder, Mark, Processed, Tally};
 
 /// Returns the messages that a later one overtook, in the store or in a consumer group, and the
 /// calls that a second owner overlapped.

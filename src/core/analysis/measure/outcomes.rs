@@ -6,6 +6,7 @@ use std::mem::discriminant;
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
 use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::processed::{Mark, Tally};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
@@ -13,7 +14,6 @@ use super::{
     broadcasting, delays, Call, Detail, History, Observer, Occurrence, Scan, SymptomKind,
     MIN_STALL_MS,
 };
-use crate::processed::{Mark, Tally};
 use crate::status::{message, ownership, Reason};
 use crate::work;
 

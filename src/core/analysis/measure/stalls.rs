@@ -6,11 +6,11 @@ use std::mem::discriminant;
 
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::model::Blocking;
+use lockstep_sim::processed::{BLOCKING_MS, LONG_STALL_MS, MIN_STALL_MS};
 use lockstep_sim::protocol::fact::Fact;
 
 use super::idle_queues::active_since;
 use super::{Call, Detail, History, Observer, Occurrence, Stall, SymptomKind};
-use crate::processed::{BLOCKING_MS, LONG_STALL_MS, MIN_STALL_MS};
 use crate::status::{config_history, message, ownership, Reason};
 
 /// Number of failures that makes a message a poison message.

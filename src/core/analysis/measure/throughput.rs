@@ -9,12 +9,12 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::processed::Tally;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::rules::allocate::averagely;
 
 use super::{thread_count, Detail, Measurement, Observer, MIN_STALL_MS, POISON};
-use crate::processed::Tally;
 use crate::status::config_history;
 
 /// The least traffic that has a meaningful rate.

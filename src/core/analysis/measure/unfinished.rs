@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::nodes::consumer::grpc::SequenceState;
 use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::processed::Tally;
 
 use super::{
     Detail, Measurement, Observer, Occurrence, Scan, SymptomKind, LONG_STALL_MS, MIN_STALL_MS,
     POISON,
 };
-use crate::processed::Tally;
 use crate::status::{message, Doing, Reason};
 
 /// The number of failures from which an unfinished message keeps failing.

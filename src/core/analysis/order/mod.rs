@@ -20,9 +20,9 @@ use std::collections::BTreeSet;
 
 use lockstep_scenario::Condition;
 use lockstep_sim::base::ids::{GroupId, SeriesId};
+use lockstep_sim::processed::Processed;
 use lockstep_sim::session::Session;
 
-use crate::processed::Processed;
 use conditions::Conditions;
 pub use flaw::{Flaw, FlawKind, Link, Unchecked};
 use scope::Scope;

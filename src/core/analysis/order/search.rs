@@ -6,6 +6,7 @@ use std::collections::VecDeque;
 use lockstep_scenario::{load, Program};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, MsgId, Party, TopicId};
+use lockstep_sim::processed::{Processed, Tally};
 use lockstep_sim::protocol::command::Label;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
@@ -15,7 +16,6 @@ use super::pairs::Pair;
 use super::timing::{Incidents, Timings};
 use super::{Counterexample, Flaw, Link, Slowdown, Variation};
 use crate::counterfactual::with_change;
-use crate::processed::{Processed, Tally};
 
 /// The number of pairs that are tried for each link: those whose sends are closest.
 const PAIRS_PER_LINK: usize = 3;

@@ -5,12 +5,12 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::processed::broadcast_consumer;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::World;
 
 use super::refinement::history;
 use super::{classic, message, ownership, replicas, Reason, Refinement, Run, SkippedBy};
-use crate::processed::broadcast_consumer;
 
 fn client_of(world: &World, client: ClientId) -> Option<&Client> {
     world.clients.get(client.index()).and_then(Process::classic).filter(|c| c.broadcasts())

@@ -11,9 +11,9 @@ use std::rc::Rc;
 pub(crate) use buckets::MAX_POINTS;
 pub use buckets::{Bucket, Quantiles};
 pub use ingest::Charts;
-use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, SeriesId};
+use lockstep_sim::processed::Processed;
 use lockstep_sim::world::World;
 pub use queue_time::Spent;
 

@@ -1,7 +1,7 @@
 //! Time accounting of a queue: processing, blocked, unserved or idle.
 
-use lockstep_analysis::processed::{QueueHistory, StallKind};
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::processed::{QueueHistory, StallKind};
 
 use super::MAX_POINTS;
 

@@ -1,8 +1,8 @@
 //! The queues of a scene.
 
-use lockstep_analysis::processed::StallKind;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, MsgId, Party, ProducerId};
+use lockstep_sim::processed::StallKind;
 use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;

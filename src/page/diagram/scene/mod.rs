@@ -33,10 +33,10 @@ mod views;
 
 use std::rc::Rc;
 
-use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, Ms, MsgId, Party, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
+use lockstep_sim::processed::Processed;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::diagram::{hue, Named};

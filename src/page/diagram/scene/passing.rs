@@ -1,8 +1,8 @@
 //! States that end within their millisecond. A travelling token stretches that millisecond, so a word
 //! such as "idle" or "stalled" would describe a wait that never takes place.
 
-use lockstep_analysis::processed::StallKind;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue};
+use lockstep_sim::processed::StallKind;
 use lockstep_view::itinerary::Station;
 use lockstep_view::pool::Pool;
 

@@ -1,8 +1,8 @@
 //! The Processed column of a scene.
 
-use lockstep_analysis::processed::{self, Entry, Mark, StallKind};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, Party};
+use lockstep_sim::processed::{self, Entry, Mark, StallKind};
 use lockstep_view::diagram::{
     hue, DiagramView, Named, QueueView, SlotState, SlotView, TokenLocation, TokenView,
 };

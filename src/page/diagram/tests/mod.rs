@@ -46,8 +46,8 @@ mod workbench;
 use std::rc::Rc;
 
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{ProducerId, TopicId};
+use lockstep_sim::processed::Processed;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::history::History;

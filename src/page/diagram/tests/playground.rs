@@ -1,7 +1,7 @@
 //! The playground's diagram after random sequences of controls.
 
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::Processed;
+use lockstep_sim::processed::Processed;
 use lockstep_sim::session::Session;
 use lockstep_view::history::History;
 

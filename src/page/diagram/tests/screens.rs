@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use fastrand::Rng;
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::Processed;
 use lockstep_analysis::summary::Summary;
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::processed::Processed;
 
 use super::generated::{system, END_MS};
 use super::inside::opened;

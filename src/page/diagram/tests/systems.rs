@@ -1,9 +1,9 @@
 //! The diagrams of generated systems are complete, agree with the engine, and have no overlaps.
 
 use fastrand::Rng;
-use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, TopicId};
 use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::processed::Processed;
 use lockstep_sim::world::World;
 use lockstep_view::actions::ActionTarget;
 

@@ -2,8 +2,8 @@
 
 use lockstep_analysis::diagnose::SymptomKind;
 use lockstep_analysis::explain::{Doing, Reason};
-use lockstep_analysis::processed::Mark;
 use lockstep_scenario::SetupKey;
+use lockstep_sim::processed::Mark;
 use serde::{Deserialize, Serialize};
 
 use super::consequence::Consequence;

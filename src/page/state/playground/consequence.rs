@@ -9,9 +9,9 @@ mod waits;
 
 use lockstep_analysis::diagnose::{Harm, SymptomKind};
 use lockstep_analysis::explain::Reason;
-use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
 use lockstep_sim::monitor::invariants::ViolationKind;
+use lockstep_sim::processed::{Entry, Mark};
 use lockstep_sim::protocol::command::Refusal;
 use lockstep_sim::protocol::fact::SendFailure;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_analysis::processed::Mark;
+use lockstep_sim::processed::Mark;
 
 use super::consequence::{problems, Claim, Consequence};
 use super::Observed;

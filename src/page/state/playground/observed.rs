@@ -2,9 +2,9 @@
 
 use lockstep_analysis::explain::{reason, Reason, Run};
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::Processed;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::processed::Processed;
 use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::runtime::names::TopicUse;

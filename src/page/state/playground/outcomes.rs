@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::mem::discriminant;
 
-use lockstep_analysis::processed::{Entry, Mark, Row};
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::processed::{Entry, Mark, Row};
 use lockstep_sim::protocol::command::Label;
 
 use super::consequence::Consequence;

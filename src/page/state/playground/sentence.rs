@@ -9,10 +9,10 @@ pub(super) mod text;
 
 use lockstep_analysis::diagnose::{Cause, Finding, RootFactor};
 use lockstep_analysis::explain::{Bound, Doing, Reason};
-use lockstep_analysis::processed::{Entry, Mark};
 use lockstep_scenario::SetupKey;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::nodes::proxy::validate::type_name;
+use lockstep_sim::processed::{Entry, Mark};
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
 
 use super::consequence::{Claim, Consequence};

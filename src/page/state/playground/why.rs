@@ -4,9 +4,9 @@ pub(super) mod cause;
 
 use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::explain::{why, About, Bound, Reason, Rule};
-use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::processed::Mark;
 use lockstep_sim::protocol::command::Command;
 
 use super::consequence::Consequence;

@@ -1,13 +1,13 @@
 //! The causes and facts of a replay, in terms of its run.
 
 use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::processed::Tally;
 use lockstep_sim::protocol::fact::Fact;
 
 use crate::diagnose::replay::{Match, Matcher, SAME_PERCENT};
 use crate::diagnose::rules::{self, Attribution, Context};
 use crate::diagnose::Cause;
 use crate::measure::{Detail, Measurement, Occurrence};
-use crate::processed::Tally;
 
 /// A replay beside its run.
 pub(super) struct Replay<'a> {

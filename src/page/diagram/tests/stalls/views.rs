@@ -1,9 +1,9 @@
 //! Reads the stalls and the lag of the first consumer group from each view.
 
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::Processed;
 use lockstep_analysis::summary::{Figures, Summary};
 use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::processed::Processed;
 use lockstep_view::charts::{Charts, ChartsView};
 use lockstep_view::timeline::{RowKey, Window};
 

@@ -1,9 +1,9 @@
 //! A variant of the run, which follows the clock in time slices.
 
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::Processed;
 use lockstep_scenario::load;
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::processed::Processed;
 use lockstep_sim::session::Session;
 
 use crate::state::playground::actions::without;

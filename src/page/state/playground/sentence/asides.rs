@@ -1,9 +1,9 @@
 //! The sentences that explain what else on the screen may surprise.
 
 use lockstep_analysis::explain::Reason;
-use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MsgId, Party};
 use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::processed::Mark;
 use lockstep_sim::protocol::pop::GrpcKind;
 
 use super::Writer;

@@ -1,10 +1,10 @@
 //! The note about the whole run, below the sentence.
 
 use lockstep_analysis::explain::{Doing, Reason};
-use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::processed::Mark;
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 
 use super::Writer;

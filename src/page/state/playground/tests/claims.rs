@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use lockstep_analysis::explain::{reason, Bound, Reason, Run};
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::processed::Mark;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::processed::Mark;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StoredKind};
 use lockstep_sim::runtime::names::TopicUse;

@@ -4,9 +4,9 @@
 use std::rc::Rc;
 
 use lockstep_analysis::guarantee::{Promise, Verdict};
-use lockstep_analysis::processed::Disorder;
 use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::processed::Disorder;
 use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::ids::{BrokerId, ClientId, MessageQueue, Ms, MsgId};
-use lockstep_sim::base::listener::{ListenerKind, Outcome};
-use lockstep_sim::protocol::command::GroupSetting;
-use lockstep_sim::protocol::fact::{Fact, StopKind};
-use lockstep_sim::protocol::pop::{AckResult, PopFact};
-use lockstep_sim::runtime::names::Group;
-use lockstep_sim::world::World;
+use crate::base::ids::{BrokerId, ClientId, MessageQueue, Ms, MsgId};
+use crate::base::listener::{ListenerKind, Outcome};
+use crate::protocol::command::GroupSetting;
+use crate::protocol::fact::{Fact, StopKind};
+use crate::protocol::pop::{AckResult, PopFact};
+use crate::runtime::names::Group;
+use crate::world::World;
 
 use super::state::{Call, Consumers, QueueState, Step};
 use super::{BLOCKING_MS, LONG_STALL_MS};
@@ -16,9 +16,12 @@ use crate::processed::feed::{is_scripted, retry_group};
 
 /// The position of a fact in its run.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Moment {
+pub struct Moment {
+    /// Its index.
     pub fact: u32,
+    /// Its event.
     pub event: u32,
+    /// Its time, in ms.
     pub at_ms: Ms,
 }
 
@@ -48,7 +51,8 @@ impl Settings {
 
 /// The queues of one consumer group, or of one broadcasting consumer.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Queues {
+pub struct Queues {
+    /// The progress in each queue.
     pub states: BTreeMap<MessageQueue, QueueState>,
     pub(super) totals: Vec<Step>,
     /// The messages without an outcome, each with its queue unless it is on its way to a retry queue.
@@ -60,7 +64,7 @@ pub(crate) struct Queues {
 
 impl Queues {
     /// Returns the time since which the reader has been expected to consume.
-    pub(crate) fn active_since_ms(&self) -> Option<Ms> {
+    pub fn active_since_ms(&self) -> Option<Ms> {
         let Consumers { since_ms, are_active, has_automatic, .. } = self.consumers;
         since_ms.filter(|_| are_active && has_automatic)
     }

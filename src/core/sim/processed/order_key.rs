@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::ids::{MessageQueue, MsgId, SeriesId, TopicId};
-use lockstep_sim::protocol::message::Message;
+use crate::base::ids::{MessageQueue, MsgId, SeriesId, TopicId};
+use crate::protocol::message::Message;
 
 /// A message group, or a series without one, within a topic.
 pub(super) type Stream = (SeriesId, TopicId);

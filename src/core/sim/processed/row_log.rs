@@ -2,8 +2,8 @@
 
 use std::collections::VecDeque;
 
-use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
-use lockstep_sim::world::World;
+use crate::base::ids::{ClientId, Ms, MsgId};
+use crate::world::World;
 
 use super::order_key::{OrderKey, Stream};
 use super::{Disorder, Entry, Mark, Row};

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
-use lockstep_sim::protocol::event::Subscribed;
-use lockstep_sim::protocol::fact::FactRecord;
+use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
+use crate::protocol::event::Subscribed;
+use crate::protocol::fact::FactRecord;
 
 use super::disorder::{Disorder, Order};
 use super::feed::Stored;

@@ -7,25 +7,25 @@ mod dispatch;
 mod state;
 mod tracker;
 
-use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms};
-use lockstep_sim::nodes::consumer::status::Status;
-use lockstep_sim::world::World;
+use crate::base::compact_sort::CompactSort as _;
+use crate::base::ids::{GroupId, MessageQueue, Ms};
+use crate::nodes::consumer::status::Status;
+use crate::world::World;
 
 use super::reader::Reader;
 use super::{broadcast_consumer, Processed};
 pub(super) use dispatch::Dispatcher;
 use state::{QueueState, Step};
 pub(super) use tracker::Moment;
-pub(crate) use tracker::Queues;
+pub use tracker::Queues;
 
 /// The length from which a wait without an evident obstacle is a stall.
-pub(crate) const MIN_STALL_MS: Ms = 10_000;
+pub const MIN_STALL_MS: Ms = 10_000;
 /// The length from which every stall is a symptom. Shorter ones are normal recovery, such as a
 /// handover or a short invisible time.
-pub(crate) const LONG_STALL_MS: Ms = 30_000;
+pub const LONG_STALL_MS: Ms = 30_000;
 /// Time for which one message may hold up later ones.
-pub(crate) const BLOCKING_MS: Ms = 60_000;
+pub const BLOCKING_MS: Ms = 60_000;
 
 /// The way in which a queue makes no progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,29 +2,32 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
-use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::FactRecord;
-use lockstep_sim::world::World;
+use crate::base::ids::{GroupId, Ms, MsgId};
+use crate::protocol::command::Command;
+use crate::protocol::fact::FactRecord;
+use crate::world::World;
 
 use super::feed::Source;
 use super::{Mark, Processed};
 
 /// An entry marked [`Mark::Repeated`].
-pub(crate) struct Repeat {
+#[derive(Debug)]
+pub struct Repeat {
+    /// The consumer group.
     pub group: GroupId,
+    /// The message.
     pub msg: MsgId,
     /// The event in which the message was processed before.
     pub previous_event: u32,
 }
 
 /// Duplicates and missing messages, read while a world runs. Order and queues are not tracked.
-#[derive(Default)]
-pub(crate) struct LiveOutcomes(Processed);
+#[derive(Debug, Default)]
+pub struct LiveOutcomes(Processed);
 
 impl LiveOutcomes {
     /// Reads a fact of the world's current event, and returns the duplicate that it constitutes.
-    pub(crate) fn observe(
+    pub fn observe(
         &mut self,
         world: &World,
         journal: &[(Ms, Command)],
@@ -52,7 +55,7 @@ impl LiveOutcomes {
 
     /// Returns the missing messages of a consumer group that none of its consumers has processed or
     /// dead-lettered, each with the event and time at which it went missing.
-    pub(crate) fn missing(&self, world: &World, group: GroupId) -> BTreeMap<MsgId, (u32, Ms)> {
+    pub fn missing(&self, world: &World, group: GroupId) -> BTreeMap<MsgId, (u32, Ms)> {
         let logs = self.0.logs(world, group);
         let entries = || logs.iter().flat_map(|(_, log)| &log.entries);
         let missing = entries().filter(|e| e.mark == Mark::Missing);

@@ -32,24 +32,22 @@ mod reader;
 mod row_log;
 mod subscriptions;
 mod tally;
-#[cfg(test)]
-mod tests;
 
-use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, SeriesId, TopicId};
-use lockstep_sim::protocol::fact::FactRecord;
-use lockstep_sim::session::Session;
-use lockstep_sim::world::World;
+use crate::base::ids::{ClientId, GroupId, Ms, MsgId, SeriesId, TopicId};
+use crate::protocol::fact::FactRecord;
+use crate::session::Session;
+use crate::world::World;
 
 pub use disorder::Disorder;
-pub(crate) use feed::broadcast_consumer;
+pub use feed::broadcast_consumer;
 use feed::{Feed, Source};
-pub(crate) use live::LiveOutcomes;
+pub use live::LiveOutcomes;
 use queues::Dispatcher;
 pub use queues::{QueueHistory, QueueStall, StallKind};
-pub(crate) use queues::{Queues, BLOCKING_MS, LONG_STALL_MS, MIN_STALL_MS};
+pub use queues::{Queues, BLOCKING_MS, LONG_STALL_MS, MIN_STALL_MS};
 use reader::{Reader, ReaderId};
 use row_log::RowLog;
-pub(crate) use tally::Tally;
+pub use tally::Tally;
 
 /// The outcomes of a run for all consumer groups, at every event that has been fed.
 #[derive(Clone, Debug, Default)]
@@ -125,7 +123,7 @@ pub struct Entry {
     /// Whether the application finished the work, but its result was discarded or its ack rejected.
     pub is_discarded: bool,
     /// The other send of its label that it repeats, if this message has not been processed before.
-    pub(crate) other_send: Option<MsgId>,
+    pub other_send: Option<MsgId>,
 }
 
 /// The kind of an outcome.
@@ -194,19 +192,20 @@ impl Processed {
         }
     }
 
-    pub(crate) fn of(session: &Session) -> Self {
+    /// Reads a session up to its current event.
+    pub fn of(session: &Session) -> Self {
         let mut processed = Self::default();
         processed.feed(session);
         processed
     }
 
     /// Whether another send of a message's label was stored before it.
-    pub(crate) fn is_resend(&self, msg: MsgId) -> bool {
+    pub fn is_resend(&self, msg: MsgId) -> bool {
         self.state.known(msg).is_some_and(|known| known.original != msg)
     }
 
     /// Iterates over the queues of each consumer group and each broadcasting consumer.
-    pub(crate) fn queues(&self) -> impl Iterator<Item = (ReaderId, &Queues)> {
+    pub fn queues(&self) -> impl Iterator<Item = (ReaderId, &Queues)> {
         self.state.readers().iter().map(|reader| (reader.id, &reader.queues))
     }
 
@@ -250,7 +249,7 @@ impl Processed {
 
     /// Returns the logs of a consumer group in row order, each with its broadcasting consumer.
     fn logs(&self, world: &World, group: GroupId) -> Vec<(Option<ClientId>, &RowLog)> {
-        use lockstep_sim::base::compact_sort::CompactSort as _;
+        use crate::base::compact_sort::CompactSort as _;
         let mut logs = Vec::new();
         for reader in self.shown_readers(world, group) {
             logs.extend(reader.logs().map(|log| (reader.id.1, log)));

@@ -1,6 +1,10 @@
-use lockstep_sim::protocol::command::Command;
+//! The rows of the Processed column in small scenarios.
 
-use super::*;
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
+use lockstep_sim::processed::{Mark, Processed, Row};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
 
 const GROUP: GroupId = GroupId(0);
 
@@ -27,12 +31,6 @@ fn scenario(listener: &str, consumer: &str, more: &str) -> String {
     )
 }
 
-fn fed(session: &Session) -> Processed {
-    let mut processed = Processed::default();
-    processed.feed(session);
-    processed
-}
-
 /// Formats a row: `<` overtook, `*` repeated, `=` deduplicated, `!` dead letter, `?` missing,
 /// `~` discarded, and `+N` waiting.
 fn text(world: &World, row: &Row) -> String {
@@ -54,13 +52,13 @@ fn text(world: &World, row: &Row) -> String {
 
 fn rows(source: &str, at_ms: Ms) -> Vec<Row> {
     let session = session(source, at_ms);
-    fed(&session).rows(session.world(), GROUP, usize::MAX)
+    Processed::of(&session).rows(session.world(), GROUP, usize::MAX)
 }
 
 /// Returns the rows of the first consumer group at a time, separated by `|`.
 fn shown(source: &str, at_ms: Ms) -> String {
     let session = session(source, at_ms);
-    let rows = fed(&session).rows(session.world(), GROUP, usize::MAX);
+    let rows = Processed::of(&session).rows(session.world(), GROUP, usize::MAX);
     rows.iter().map(|row| text(session.world(), row)).collect::<Vec<_>>().join(" | ")
 }
 
@@ -189,7 +187,7 @@ fn messages_that_the_group_filters_out_have_no_row() {
 fn a_window_and_a_position_reach_entries_before_the_latest() {
     let more = "at 4s p1 sends A4..A20\nat 20s reset billing in q0 to offset 18";
     let session = session(&scenario("orderly", "", more), 90_000);
-    let (processed, world) = (fed(&session), session.world());
+    let (processed, world) = (Processed::of(&session), session.world());
     let row = processed.rows(world, GROUP, 3).remove(0);
     assert_eq!((&*text(world, &row), row.earlier, row.repeated), ("A20 A19* A20*", 19, 2));
     let window = |from, count| -> Vec<usize> {
@@ -208,7 +206,7 @@ fn a_window_and_a_position_reach_entries_before_the_latest() {
 #[test]
 fn a_command_in_the_past_replaces_the_future() {
     let mut session = session(&scenario("orderly", "", ""), 9_000);
-    let mut processed = fed(&session);
+    let mut processed = Processed::of(&session);
     session.seek_time(3_150);
     let stop = lockstep_scenario::load(&scenario("orderly", "", "at 9s c1 crashes"));
     let stop: Command = stop.expect("valid").journal().pop().expect("command").1;

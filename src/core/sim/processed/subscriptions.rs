@@ -1,10 +1,10 @@
 //! The subscriptions at the time of the fact being read. They come from the journal, because the
 //! session's world may already hold later ones.
 
-use lockstep_sim::base::ids::{GroupId, TopicId};
-use lockstep_sim::protocol::command::Subscription;
-use lockstep_sim::protocol::event::Subscribed;
-use lockstep_sim::runtime::names::{Names, TopicUse};
+use crate::base::ids::{GroupId, TopicId};
+use crate::protocol::command::Subscription;
+use crate::protocol::event::Subscribed;
+use crate::runtime::names::{Names, TopicUse};
 
 use super::reader::ReaderId;
 

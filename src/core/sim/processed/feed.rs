@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
-use lockstep_sim::base::listener::Outcome;
-use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
-use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{Fact, FactRecord, ResetHow, StopKind};
-use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
-use lockstep_sim::runtime::names::TopicUse;
-use lockstep_sim::world::World;
+use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
+use crate::base::listener::Outcome;
+use crate::monitor::invariants::{Violation, ViolationKind};
+use crate::protocol::command::Command;
+use crate::protocol::fact::{Fact, FactRecord, ResetHow, StopKind};
+use crate::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
+use crate::runtime::names::TopicUse;
+use crate::world::World;
 
 use super::order_key::{Placement, Stream, StreamOrder};
 use super::reader::{Known, Moved, Reader, ReaderId};
@@ -546,7 +546,7 @@ pub(super) fn reader_of(world: &World, client: ClientId) -> ReaderId {
 
 /// Returns the first process of a consumer if it is in broadcasting mode. A restart continues the
 /// same application, whatever its new client ID.
-pub(crate) fn broadcast_consumer(world: &World, client: ClientId) -> Option<ClientId> {
+pub fn broadcast_consumer(world: &World, client: ClientId) -> Option<ClientId> {
     let names = &world.shared.names;
     let is_same = |other: &ClientId| {
         names.clients[other.index()] == names.clients[client.index()] && names.broadcasts(*other)

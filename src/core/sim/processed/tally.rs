@@ -2,16 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, TopicId};
-use lockstep_sim::protocol::event::Subscribed;
-use lockstep_sim::world::World;
+use crate::base::compact_sort::CompactSort as _;
+use crate::base::ids::{ClientId, GroupId, MsgId, TopicId};
+use crate::protocol::event::Subscribed;
+use crate::world::World;
 
 use super::reader::Reader;
 use super::{Disorder, Entry, Mark, Processed};
 
 /// What a consumer group, or one consumer of a broadcasting group, has done with its messages.
-pub(crate) struct Tally {
+#[derive(Debug)]
+pub struct Tally {
+    /// The consumer group.
     pub group: GroupId,
     /// In broadcasting mode, the consumer's first process.
     pub consumer: Option<ClientId>,
@@ -22,6 +24,7 @@ pub(crate) struct Tally {
     pub waiting: Vec<(MsgId, bool)>,
     /// The number of those that are gone from the store.
     pub cache_only: u32,
+    /// The number of duplicates that followed a later message of their message group.
     pub stale_duplicates: u32,
     /// The number of waiting messages after each event that changed it.
     pub lag: Vec<(u32, u32)>,
@@ -32,14 +35,14 @@ pub(crate) struct Tally {
 
 impl Tally {
     /// Returns the tallies of a run that has been fed up to the state `world`, by consumer group.
-    pub(crate) fn all(processed: &Processed, world: &World) -> Vec<Self> {
+    pub fn all(processed: &Processed, world: &World) -> Vec<Self> {
         let groups = (0..world.shared.names.groups.len() as u16).map(GroupId);
         let readers = groups.flat_map(|group| processed.shown_readers(world, group));
         readers.map(Self::of).collect()
     }
 
     /// Returns the first entry of each message, without its repeats and further dead letters.
-    pub(crate) fn first_entries(&self) -> Vec<&Entry> {
+    pub fn first_entries(&self) -> Vec<&Entry> {
         let mut seen = BTreeSet::new();
         let own = self.entries.iter();
         own.filter(|entry| seen.insert(entry.msg)).collect()
@@ -78,22 +81,23 @@ impl Tally {
         }
     }
 
-    pub(crate) fn peak_lag(&self) -> u32 {
+    /// Returns the highest number of waiting messages.
+    pub fn peak_lag(&self) -> u32 {
         self.lag.iter().map(|(_, lag)| *lag).max().unwrap_or(0)
     }
 
     /// Whether a consumer of the reader subscribes to a tag of a topic at the end.
-    pub(crate) fn subscribes_to(&self, topic: TopicId, tag: u16) -> bool {
+    pub fn subscribes_to(&self, topic: TopicId, tag: u16) -> bool {
         super::subscriptions::matches(&self.subscriptions, topic, tag)
     }
 
     /// Iterates over the entries with a mark.
-    pub(crate) fn marked(&self, mark: Mark) -> impl Iterator<Item = &Entry> {
+    pub fn marked(&self, mark: Mark) -> impl Iterator<Item = &Entry> {
         self.entries.iter().filter(move |entry| entry.mark == mark)
     }
 
     /// Iterates over the first successful processing of each message, even if it repeats another send.
-    pub(crate) fn processed(&self) -> impl Iterator<Item = &Entry> {
+    pub fn processed(&self) -> impl Iterator<Item = &Entry> {
         self.entries.iter().filter(|entry| {
             matches!(entry.mark, Mark::InOrder | Mark::OutOfOrder { .. })
                 || entry.other_send.is_some()

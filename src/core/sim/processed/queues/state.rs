@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
+use crate::base::ids::{ClientId, Ms, MsgId};
 
 use super::{Moment, QueueStall, StallKind, MIN_STALL_MS};
 
@@ -69,12 +69,13 @@ impl Wait {
 
 /// A wait that was a stall when it ended.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Ended {
+pub struct Ended {
     wait: Wait,
     /// The message that was delivered, finished or lost.
     pub msg: MsgId,
     /// The start of the part that held up this message. A skipped message was not held up.
     pub from_ms: Ms,
+    /// The fact that ended it.
     pub end: Moment,
     /// Whether no call ran although the consumer group was expected to consume.
     pub is_unexpected_wait: bool,
@@ -114,8 +115,9 @@ pub(super) struct Consumers {
     pub since_ms: Option<Ms>,
 }
 
+/// The progress of one reader in one queue.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct QueueState {
+pub struct QueueState {
     pub(super) lag: u32,
     pub(super) steps: Vec<Step>,
     pub(super) unfinished: BTreeMap<MsgId, Unfinished>,
@@ -168,7 +170,7 @@ impl QueueState {
     }
 
     /// Unless a call is running, iterates over the unfinished messages, each with the start of its wait.
-    pub(crate) fn waiting(&self) -> impl Iterator<Item = (MsgId, Ms)> + '_ {
+    pub fn waiting(&self) -> impl Iterator<Item = (MsgId, Ms)> + '_ {
         let waiting = self.unfinished.iter().take_while(|_| self.running.is_empty());
         waiting.map(|(msg, one)| (*msg, one.since_ms.max(self.progress_ms)))
     }

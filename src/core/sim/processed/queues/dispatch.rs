@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, MsgId};
-use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_sim::protocol::participants::participants;
-use lockstep_sim::world::World;
+use crate::base::ids::{BrokerId, GroupId, MessageQueue, MsgId};
+use crate::protocol::command::Command;
+use crate::protocol::fact::{Fact, FactRecord};
+use crate::protocol::participants::participants;
+use crate::world::World;
 
 use super::tracker::Settings;
 use super::Moment;
