@@ -45,19 +45,14 @@ pub fn happened(verdict: &Verdict, evidence: &Evidence<'_>, locale: Locale) -> S
 
     let finding = &verdict.finding;
     let count = finding.facts.len();
-    let instead = instead(&speaker, &finding.instead, count, evidence.violations);
+    let instead = instead(&speaker, &finding.instead, count);
     let facts = finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
     let facts = facts.map(|r| format!("{} {}", clock(r.at_ms), speaker.record(r, None)));
     instead.into_iter().chain(facts).collect::<Vec<_>>().join(" ")
 }
 
 /// Describes what happened instead of the expectation; `None` if the listed facts suffice.
-pub fn instead(
-    speaker: &Speaker<'_>,
-    instead: &Instead,
-    facts: usize,
-    broken: &[Violation],
-) -> Option<String> {
+pub fn instead(speaker: &Speaker<'_>, instead: &Instead, facts: usize) -> Option<String> {
     let texts = JudgedText(speaker.locale);
     Some(match instead {
         Instead::Facts if facts > 0 => return None,
@@ -83,8 +78,7 @@ pub fn instead(
         }
         Instead::Offset(value) => texts.offset(&number(*value)),
         Instead::Violations(list) => {
-            let reported = list.iter().filter_map(|index| broken.get(*index));
-            reported.map(|each| violation(speaker, each)).collect::<Vec<_>>().join(" ")
+            list.iter().map(|each| violation(speaker, each)).collect::<Vec<_>>().join(" ")
         }
         Instead::MessageGroup(true) => texts.grouped().to_owned(),
         Instead::MessageGroup(false) => texts.ungrouped().to_owned(),

@@ -53,8 +53,7 @@ fn allow_accepts_no_finding() {
 fn explore_fails_for_a_run_that_is_already_broken() {
     for all in ["", "--all"] {
         let command = format!("explore a.scn --guarantee order --runs 1 {all}");
-        let text = assert_negative(&shop(OVERTAKEN), &command, "broken");
-        assert_contains(&text, "already broken");
+        let text = shop(OVERTAKEN).run(&command).exits(1).out;
         assert!(!text.contains("No violation"), "{text}");
     }
 }
@@ -74,11 +73,12 @@ fn explore_fails_if_no_message_is_delivered() {
 #[test]
 fn a_review_fails_for_a_condition_that_is_not_safe() {
     let consumer = include_str!("../compat/inputs/ConcurrentConsumer.java");
-    let folder = Folder::new(&[("Consumer.java", consumer)]);
+    let producer = include_str!("../compat/inputs/OrderProducer.java");
+    let folder = Folder::new(&[("shop/Consumer.java", consumer), ("shop/Producer.java", producer)]);
 
-    assert_contains(&folder.run("import Consumer.java --review").exits(1).out, "Not safe");
-    folder.run("import Consumer.java --review --json").exits(1);
-    folder.run("import Consumer.java --review --allow not-safe").exits(0);
-    folder.run("import Consumer.java --review --allow not-safe --fail-on not-safe").exits(1);
-    folder.run("import Consumer.java").exits(0);
+    assert_contains(&folder.run("import shop --review").exits(1).out, "Not safe");
+    folder.run("import shop --review --json").exits(1);
+    folder.run("import shop --review --allow not-safe").exits(0);
+    folder.run("import shop --review --allow not-safe --fail-on not-safe").exits(1);
+    folder.run("import shop").exits(0);
 }

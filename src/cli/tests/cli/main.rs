@@ -21,6 +21,7 @@ mod input;
 mod order;
 mod output;
 mod remedies;
+mod sending_order;
 mod spelling;
 mod summary;
 mod sweep;

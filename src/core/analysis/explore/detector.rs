@@ -79,8 +79,8 @@ struct Storage {
     deleted: Option<(MessageQueue, u32)>,
 }
 
-/// Runs only the monitors that the goals need. Duplicates and losses are those of the Processed
-/// column, narrowed as [`Goal`] describes.
+/// Runs only the monitors that the goals need. Disorder, duplicates and losses are those of the
+/// Processed column, narrowed as [`Goal`] describes.
 pub(super) struct Detector<'a> {
     watched: Watched<'a>,
     journal: &'a [(Ms, Command)],
@@ -110,7 +110,10 @@ impl<'a> Detector<'a> {
             journal,
             checks: (has(Goal::Order) || has(Goal::OneOwner)).then(Checks::default),
             examined: 0,
-            outcomes: (has(Goal::NoLoss) || has(Goal::NoDuplicates)).then(LiveOutcomes::default),
+            outcomes: [Goal::Order, Goal::NoLoss, Goal::NoDuplicates]
+                .into_iter()
+                .any(has)
+                .then(LiveOutcomes::default),
             resets: BTreeMap::new(),
             starts: BTreeMap::new(),
             storage: Vec::new(),
@@ -120,15 +123,24 @@ impl<'a> Detector<'a> {
 
     /// Returns the violation that this fact constitutes. Loss is decided by [`Self::loss`].
     pub(crate) fn observe(&mut self, world: &World, record: &FactRecord) -> Option<Hit> {
-        let violation = self.invariant(world, record).or_else(|| self.duplicate(world, record))?;
+        if let Some(checks) = &mut self.checks {
+            checks.observe(world, record);
+        }
+        let duplicate = self.duplicate(world, record);
+        let violation = self.invariant(world).or(duplicate)?;
         Some(Hit { at_ms: record.at_ms, violation })
     }
 
-    fn invariant(&mut self, world: &World, record: &FactRecord) -> Option<Violation> {
-        let checks = self.checks.as_mut()?;
-        checks.observe(world, record);
-        let new = &checks.violations()[self.examined..];
-        self.examined += new.len();
+    /// Returns a new violation of the sending order, or a second owner of a queue.
+    fn invariant(&mut self, world: &World) -> Option<Violation> {
+        let checked = &self.checks.as_ref()?.violations()[self.examined..];
+        self.examined += checked.len();
+
+        let disorder = self.outcomes.iter_mut().flat_map(LiveOutcomes::take_order_violations);
+        let owners =
+            checked.iter().filter(|one| matches!(one.broken, ViolationKind::TwoOwners { .. }));
+        let new: Vec<_> = disorder.chain(owners.copied()).collect();
+
         let shared = &world.shared;
         let name = |client: ClientId| shared.names.clients[client.index()].clone();
         let mut violations = new.iter().map(|found| match found.broken {
@@ -150,7 +162,8 @@ impl<'a> Detector<'a> {
 
     /// Updates the outcomes, and reports a duplicate unless an offset reset has asked for it.
     fn duplicate(&mut self, world: &World, record: &FactRecord) -> Option<Violation> {
-        let repeat = self.outcomes.as_mut()?.observe(world, self.journal, record);
+        let violations = self.checks.as_ref().map_or(&[][..], Checks::violations);
+        let repeat = self.outcomes.as_mut()?.observe(world, self.journal, violations, record);
         self.note(world, record);
         let repeat = repeat?;
         let reset = self.resets.get(&(repeat.group, world.shared.message(repeat.msg).topic));

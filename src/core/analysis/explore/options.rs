@@ -3,7 +3,7 @@
 /// A guarantee that a search tries to break.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Goal {
-    /// A consumer group starts no message before the messages stored earlier in its message group
+    /// A consumer group starts no message before the messages sent earlier in its message group
     /// are finished. The scenario condition is `order kept`.
     Order,
     /// Two consumers of a consumer group never process one queue at the same time. The scenario

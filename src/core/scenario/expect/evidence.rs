@@ -27,6 +27,7 @@ pub struct Evidence<'a> {
     pub now_ms: Ms,
     /// Whether the run has ended.
     pub ended: bool,
+    pub(crate) session: &'a Session,
 }
 
 /// The attributes of an event that a filter can match.
@@ -52,6 +53,7 @@ impl<'a> Evidence<'a> {
             world: session.world(),
             now_ms,
             ended,
+            session,
         }
     }
 

@@ -7,6 +7,8 @@ use std::ops::Deref;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::monitor::invariants::Violation;
+use lockstep_sim::processed::Processed;
 use lockstep_sim::protocol::command::Label;
 
 use super::evidence::Evidence;
@@ -21,6 +23,7 @@ pub(crate) struct Lookup<'a> {
     labels: OnceCell<Vec<(&'a str, u32, MsgId)>>,
     /// By message: the indices of its events.
     events: OnceCell<Vec<Vec<u32>>>,
+    order_violations: OnceCell<Vec<Violation>>,
 }
 
 impl<'a> Deref for Lookup<'a> {
@@ -33,7 +36,17 @@ impl<'a> Deref for Lookup<'a> {
 
 impl<'a> Lookup<'a> {
     pub(crate) fn new(evidence: &Evidence<'a>) -> Self {
-        Self { evidence: *evidence, labels: OnceCell::new(), events: OnceCell::new() }
+        Self {
+            evidence: *evidence,
+            labels: OnceCell::new(),
+            events: OnceCell::new(),
+            order_violations: OnceCell::new(),
+        }
+    }
+
+    /// Returns the violations of the sending order.
+    pub(super) fn order_violations(&self) -> &[Violation] {
+        self.order_violations.get_or_init(|| Processed::of(self.session).order_violations())
     }
 
     /// Returns the messages with these labels. A reused label matches several messages.

@@ -6,11 +6,13 @@ mod evidence;
 mod lookup;
 mod messages;
 mod queues;
+mod violations;
 mod window;
 
 pub use evidence::Evidence;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::monitor::invariants::Violation;
 use lockstep_sim::protocol::command::Refusal;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
@@ -68,8 +70,8 @@ pub enum Instead {
     Owners(Vec<ClientId>),
     /// The actual offset or lag.
     Offset(i64),
-    /// Indices of the relevant violations.
-    Violations(Vec<usize>),
+    /// The relevant violations.
+    Violations(Vec<Violation>),
     /// Whether the messages actually have a message group.
     MessageGroup(bool),
     /// No violation of this kind occurred.
@@ -161,10 +163,11 @@ fn evaluate_term(term: &Term, evidence: &Lookup<'_>) -> Evaluation {
         Term::Offset { kind, queue, value, at_ms, group } => {
             queues::offset(evidence, *kind, queue, *value, (*at_ms, group.as_ref()))
         }
-        Term::Order { kept, series, at, group } => {
-            queues::order(evidence, *kept, series, at.as_ref(), group.as_ref())
+        Term::Order { kept, stored, series, at, group } => {
+            let all = if *stored { evidence.violations } else { evidence.order_violations() };
+            violations::order(evidence, all, *kept, series, at.as_ref(), group.as_ref())
         }
-        Term::OneOwner { group } => queues::one_owner(evidence, group.as_ref()),
+        Term::OneOwner { group } => violations::one_owner(evidence, group.as_ref()),
         Term::Refused { at_ms, kind, code } => refused(evidence, *at_ms, *kind, *code),
     }
 }

@@ -1,9 +1,7 @@
-//! Evaluation of conditions on queues, nodes, queue ownership, offsets and guarantee violations.
+//! Evaluation of conditions on queues, nodes, queue ownership and offsets.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms};
 use lockstep_sim::base::listener::ListenerKind;
-use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
-use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::fact::Fact;
 
 use super::evidence::Evidence;
@@ -12,10 +10,10 @@ use super::window::Window;
 use super::{Evaluation, Instead, State};
 use crate::syntax::condition::{Filter, OffsetKind, QueueName, Times, When};
 use crate::syntax::events::{ClientEvent, PartyEvent, QueueEvent};
-use crate::syntax::span::{Name, Spanned};
+use crate::syntax::span::Name;
 
 /// Maximum number of facts cited in an evaluation.
-const MAX_CITED: usize = 5;
+pub(super) const MAX_CITED: usize = 5;
 
 fn evaluate_occurrences(
     evidence: &Lookup<'_>,
@@ -205,57 +203,4 @@ pub(super) fn offset(
     let decided = at_ms.map_or(evidence.ended, |at| evidence.past(at));
     let state = if decided { State::of(found == value) } else { State::Open };
     Evaluation::new(state, Instead::Offset(found), facts.into_iter().flatten().collect())
-}
-
-/// `order kept in A, B`, `order broken in A at A3`.
-pub(super) fn order(
-    evidence: &Evidence<'_>,
-    kept: bool,
-    series: &[Name],
-    at: Option<&Spanned<Label>>,
-    group: Option<&Name>,
-) -> Evaluation {
-    let shared = &evidence.world.shared;
-    let fits = |violation: &Violation| {
-        let ViolationKind::Order { series: of, later, .. } = violation.broken else { return false };
-        let name = &shared.names.series[of.index()].name;
-        (series.is_empty() || series.iter().any(|s| s.value == *name))
-            && at.is_none_or(|label| shared.label(later) == label.value)
-            && group.is_none_or(|g| evidence.group_named(g) == Some(violation.group))
-    };
-    broken(evidence, kept, fits, |v| matches!(v.broken, ViolationKind::Order { .. }))
-}
-
-/// `one owner per queue`.
-pub(super) fn one_owner(evidence: &Evidence<'_>, group: Option<&Name>) -> Evaluation {
-    let is = |violation: &Violation| matches!(violation.broken, ViolationKind::TwoOwners { .. });
-    let fits = |violation: &Violation| {
-        is(violation) && group.is_none_or(|g| evidence.group_named(g) == Some(violation.group))
-    };
-    broken(evidence, true, fits, is)
-}
-
-/// Evaluates whether a violation matches `fits`. If one was expected and none matches, the result
-/// cites the violations that match `related`.
-fn broken(
-    evidence: &Evidence<'_>,
-    kept: bool,
-    fits: impl Fn(&Violation) -> bool,
-    related: impl Fn(&Violation) -> bool,
-) -> Evaluation {
-    let all = evidence.violations;
-    let found: Vec<usize> =
-        (0..all.len()).filter(|index| fits(&all[*index])).take(MAX_CITED).collect();
-    let state = match (found.is_empty(), evidence.ended) {
-        (false, _) => State::of(!kept),
-        (true, true) => State::of(kept),
-        (true, false) => State::Open,
-    };
-    let named = if found.is_empty() && !kept {
-        (0..all.len()).filter(|index| related(&all[*index])).take(MAX_CITED).collect()
-    } else {
-        found
-    };
-    let instead = if named.is_empty() { Instead::NotBroken } else { Instead::Violations(named) };
-    Evaluation::new(state, instead, Vec::new())
 }

@@ -26,6 +26,8 @@ pub enum Term {
     Order {
         /// `kept`, as opposed to `broken`.
         kept: bool,
+        /// `stored`: the reference is the stored order instead of the sending order.
+        stored: bool,
         /// The series; empty means all.
         series: Vec<Name>,
         /// For `broken`: the message that was consumed too early.

@@ -24,7 +24,7 @@ pub struct Violation {
 }
 
 impl Violation {
-    fn of(record: &FactRecord, group: GroupId, broken: ViolationKind) -> Self {
+    pub(crate) fn of(record: &FactRecord, group: GroupId, broken: ViolationKind) -> Self {
         Self { at_ms: record.at_ms, event: record.event, group, broken }
     }
 }
@@ -32,13 +32,14 @@ impl Violation {
 /// The invariant that was violated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ViolationKind {
-    /// Two messages of a message group were handled out of stored order.
+    /// Two messages of a message group were handled out of order. For [`Checks`], that is the stored
+    /// order; the outcomes of a run have the violations of the sending order.
     Order {
         /// The message group.
         series: SeriesId,
-        /// Stored first, but not finished when the other one began.
+        /// First in the order, but not finished when the other one began.
         earlier: MsgId,
-        /// Stored later, begun before the other one was finished.
+        /// Later in the order, begun before the other one was finished.
         later: MsgId,
     },
     /// Two consumers of one group handled messages of one queue at the same time.

@@ -94,7 +94,7 @@ impl Feed {
                 self.resubscribe(world, event);
             }
             Fact::MessageStored { msg, queue, offset, .. } => {
-                self.on_stored(world, event, msg, (queue, offset));
+                self.on_stored(world, record, msg, (queue, offset));
             }
             Fact::MessageDeleted { msg, queue, offset } => {
                 self.on_gone(world, record, msg, (queue, offset));
@@ -126,7 +126,7 @@ impl Feed {
                 if is_scripted(world, client)
                     && !self.holds.iter().any(|hold| hold.is_of(client, msg)) => {}
             Fact::HandlingStarted { client, msg, .. } => {
-                self.on_started(source, event, client, msg)
+                self.on_started(source, record, client, msg)
             }
             Fact::HandlingEnded { client, msg, outcome, .. } => {
                 self.last_call = Some((client, event));
@@ -376,7 +376,13 @@ impl Feed {
         is_late
     }
 
-    fn on_stored(&mut self, world: &World, event: u32, msg: MsgId, copy: (MessageQueue, u32)) {
+    fn on_stored(
+        &mut self,
+        world: &World,
+        record: &FactRecord,
+        msg: MsgId,
+        copy: (MessageQueue, u32),
+    ) {
         let (message, (queue, offset)) = (world.shared.message(msg), copy);
         let is_new = message.topic == queue.topic && self.known(msg).is_none();
         let is_late = is_new && self.register(world, msg, queue);
@@ -384,10 +390,10 @@ impl Feed {
         stored.copies.push(copy);
         for reader in &mut self.readers {
             if matches(&reader.subscriptions, queue.topic, message.tag) {
-                reader.admit(event, stored.known);
+                reader.admit(record.event, stored.known);
                 reader.expect(queue, offset, msg);
                 if is_late {
-                    reader.mark_overtakers(event, msg);
+                    reader.mark_overtakers(record, msg);
                 }
             }
         }
@@ -493,7 +499,14 @@ impl Feed {
         }
     }
 
-    fn on_started(&mut self, source: Source<'_>, event: u32, client: ClientId, msg: MsgId) {
+    fn on_started(
+        &mut self,
+        source: Source<'_>,
+        record: &FactRecord,
+        client: ClientId,
+        msg: MsgId,
+    ) {
+        let event = record.event;
         self.hold(source.world, event, client, msg);
         let reader = self.reader(reader_of(source.world, client));
         reader.start(client, msg);
@@ -502,7 +515,7 @@ impl Feed {
         for violation in later.take_while(|violation| violation.event == event) {
             let ViolationKind::Order { earlier, later, .. } = violation.broken else { continue };
             if violation.group == reader.id.0 && (msg == earlier || msg == later) {
-                reader.violate(event, msg, (earlier, later));
+                reader.violate(record, msg, (earlier, later));
             }
         }
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::ids::{GroupId, Ms, MsgId};
+use crate::monitor::invariants::Violation;
 use crate::protocol::command::Command;
 use crate::protocol::fact::FactRecord;
 use crate::world::World;
@@ -21,20 +22,22 @@ pub struct Repeat {
     pub previous_event: u32,
 }
 
-/// Duplicates and missing messages, read while a world runs. Order and queues are not tracked.
+/// Duplicates, disorder and missing messages, read while a world runs. Queues are not tracked.
 #[derive(Debug, Default)]
 pub struct LiveOutcomes(Processed);
 
 impl LiveOutcomes {
     /// Reads a fact of the world's current event, and returns the duplicate that it constitutes.
+    /// `violations` are those of the invariants, up to this fact.
     pub fn observe(
         &mut self,
         world: &World,
         journal: &[(Ms, Command)],
+        violations: &[Violation],
         record: &FactRecord,
     ) -> Option<Repeat> {
         let feed = &mut self.0.state;
-        feed.observe(Source { world, journal, facts: None, violations: &[] }, record);
+        feed.observe(Source { world, journal, facts: None, violations }, record);
         let (id, msg) = feed.completed.take()?;
         let reader = feed.readers().iter().find(|reader| reader.id == id)?;
         let message = world.shared.message(msg);
@@ -51,6 +54,11 @@ impl LiveOutcomes {
         let earlier = std::iter::successors(before, |at| entries[*at as usize].previous);
         let previous = earlier.map(|at| &entries[at as usize]).find(|e| e.client.is_some())?;
         Some(Repeat { group: id.0, msg, previous_event: previous.event })
+    }
+
+    /// Removes and returns the violations of the sending order.
+    pub fn take_order_violations(&mut self) -> impl Iterator<Item = Violation> + '_ {
+        self.0.state.readers.iter_mut().flat_map(|reader| reader.violations.drain(..))
     }
 
     /// Returns the missing messages of a consumer group that none of its consumers has processed or

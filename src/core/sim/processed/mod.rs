@@ -33,7 +33,9 @@ mod row_log;
 mod subscriptions;
 mod tally;
 
+use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{ClientId, GroupId, Ms, MsgId, SeriesId, TopicId};
+use crate::monitor::invariants::Violation;
 use crate::protocol::fact::FactRecord;
 use crate::session::Session;
 use crate::world::World;
@@ -199,6 +201,15 @@ impl Processed {
         processed
     }
 
+    /// Returns the violations of the sending order in the facts read, by event. A consumer group has
+    /// one if, and only if, its rows count any [`Disorder`].
+    pub fn order_violations(&self) -> Vec<Violation> {
+        let readers = self.state.readers().iter();
+        let mut all: Vec<_> = readers.flat_map(|reader| &reader.violations).copied().collect();
+        all.order_by_key(|violation| violation.event);
+        all
+    }
+
     /// Whether another send of a message's label was stored before it.
     pub fn is_resend(&self, msg: MsgId) -> bool {
         self.state.known(msg).is_some_and(|known| known.original != msg)
@@ -249,7 +260,6 @@ impl Processed {
 
     /// Returns the logs of a consumer group in row order, each with its broadcasting consumer.
     fn logs(&self, world: &World, group: GroupId) -> Vec<(Option<ClientId>, &RowLog)> {
-        use crate::base::compact_sort::CompactSort as _;
         let mut logs = Vec::new();
         for reader in self.shown_readers(world, group) {
             logs.extend(reader.logs().map(|log| (reader.id.1, log)));

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
+use crate::monitor::invariants::{Violation, ViolationKind};
 use crate::protocol::event::Subscribed;
 use crate::protocol::fact::FactRecord;
 
@@ -74,6 +75,8 @@ pub(super) struct Reader {
     pub subscriptions: Vec<Subscribed>,
     /// The number of duplicates that followed a later message of their message group.
     pub stale_duplicates: u32,
+    /// The violations of the sending order. There is one once a message is overtaken or overlapped.
+    pub violations: Vec<Violation>,
     pub queues: Queues,
     /// The messages that have started or stopped waiting, until `queues` has them.
     pub lag_changes: Vec<MsgId>,
@@ -94,6 +97,7 @@ impl Reader {
             started: None,
             subscriptions: Vec::new(),
             stale_duplicates: 0,
+            violations: Vec::new(),
             queues: Queues::default(),
             lag_changes: Vec::new(),
             rows: Vec::new(),
@@ -282,15 +286,22 @@ impl Reader {
     }
 
     /// Records an order violation that the start of a call for `msg` revealed.
-    pub(crate) fn violate(&mut self, event: u32, msg: MsgId, (earlier, later): (MsgId, MsgId)) {
+    pub(crate) fn violate(
+        &mut self,
+        record: &FactRecord,
+        msg: MsgId,
+        (earlier, later): (MsgId, MsgId),
+    ) {
+        let event = record.event;
         if self.have_same_label(earlier, later) {
             return;
         }
         let Some((_, row)) = self.with_row(msg) else { return };
         row.first_violation.get_or_insert((event, (earlier, later)));
+        self.add_violation(record, earlier, later);
 
         if msg == earlier {
-            self.mark_overtakers(event, msg);
+            self.mark_overtakers(record, msg);
         } else {
             self.downgrade_before(event, msg, Order::Overlapped, false);
         }
@@ -306,6 +317,12 @@ impl Reader {
             earlier,
             if is_skipped { Order::Overtaken } else { Order::Overlapped },
         );
+    }
+
+    fn add_violation(&mut self, record: &FactRecord, earlier: MsgId, later: MsgId) {
+        let Some(progress) = self.get(later) else { return };
+        let broken = ViolationKind::Order { series: progress.known.stream.0, earlier, later };
+        self.violations.push(Violation::of(record, self.id.0, broken));
     }
 
     /// Sets the order of a message. Returns false if it is already as bad.
@@ -341,13 +358,21 @@ impl Reader {
     }
 
     /// Marks the entries that should have followed a message which has not been processed.
-    pub(crate) fn mark_overtakers(&mut self, event: u32, msg: MsgId) {
+    pub(crate) fn mark_overtakers(&mut self, record: &FactRecord, msg: MsgId) {
         let Some((progress, row)) = self.with_row(msg) else { return };
-        if progress.known.has_message_group && !progress.is_repeat() {
-            row.mark_overtakers(event, progress.known.key);
-            if row.highest > Some(progress.known.key) {
-                self.downgrade(event, msg, Order::Overtaken);
-            }
+        if !progress.known.has_message_group || progress.is_repeat() {
+            return;
+        }
+
+        let mut overtakers = row.mark_overtakers(record.event, progress.known.key);
+        let Some(highest) = row.highest.filter(|highest| *highest > progress.known.key) else {
+            return;
+        };
+        if self.downgrade(record.event, msg, Order::Overtaken) && overtakers.is_empty() {
+            overtakers.push(highest.msg);
+        }
+        for later in overtakers {
+            self.add_violation(record, msg, later);
         }
     }
 
@@ -364,7 +389,7 @@ impl Reader {
     ) {
         self.settle_other_sends(msg);
         if self.get(msg).is_some_and(|progress| progress.is_waiting) {
-            self.mark_overtakers(record.event, msg);
+            self.mark_overtakers(record, msg);
         }
 
         let Some((progress, row)) = self.with_row(msg) else { return };
@@ -381,7 +406,8 @@ impl Reader {
             self.stale_duplicates += 1;
         }
 
-        if matches!(mark, Mark::OutOfOrder { .. }) {
+        if let Mark::OutOfOrder { before } = mark {
+            self.add_violation(record, before, msg);
             self.downgrade_before(record.event, msg, Order::Overtaken, is_broken);
         }
         self.add_entry(record, Some(client), msg, mark);

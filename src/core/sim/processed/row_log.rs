@@ -132,15 +132,19 @@ impl RowLog {
         position
     }
 
-    /// Marks the entries that should have followed the unprocessed message `earlier`.
-    pub(crate) fn mark_overtakers(&mut self, event: u32, earlier: OrderKey) {
+    /// Marks the entries that should have followed the unprocessed message `earlier`, and returns
+    /// their messages.
+    pub(crate) fn mark_overtakers(&mut self, event: u32, earlier: OrderKey) -> Vec<MsgId> {
         let mark = Mark::OutOfOrder { before: earlier.msg };
         let first = self.in_order_after(earlier);
+        let mut overtakers = Vec::new();
         for position in self.in_order.split_off(first) {
             let entry = &mut self.entries[position as usize];
             (entry.mark, entry.marked) = (mark, event);
+            overtakers.push(entry.key.msg);
             self.count(event, position, mark);
         }
+        overtakers
     }
 
     fn in_order_after(&self, key: OrderKey) -> usize {

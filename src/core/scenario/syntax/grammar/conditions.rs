@@ -15,13 +15,13 @@ pub(super) const CONDITIONS: Section = Section {
     intro: "",
     forms: &[
         form(
-            "order kept [in <series> [, <series>]*] [in <group>]",
-            "Within each message group, no consumer group started processing a message while an earlier stored message was unfinished or not yet started. An overtaken message counts once it starts, and an offset reset may skip messages that were not started. With gRPC, a message counts as finished once its listener succeeds, whatever the result of the ack. Redeliveries do not violate the order, and messages without a message group are not checked. This compares with the stored order, so it also holds if sends overtook each other. To check the sending order, use `A1 A2 handled in this order`.",
+            "[stored] order kept [in <series> [, <series>]*] [in <group>]",
+            "Within each message group, no consumer group started processing a message while an earlier one was unfinished or not yet started. The order is the sending order, as in the order verdict: A1 comes before A2. With `stored`, it is the order in which the brokers stored the messages, so the condition also holds if sends overtook each other. An offset reset may skip messages that were not started. With gRPC, a message counts as finished once its listener succeeds, whatever the result of the ack. Redeliveries do not violate the order, and messages without a message group are not checked.",
             "all series, all consumer groups",
             "order kept in A, B",
             Make::Term(|c| order(c, true)),
         ),
-        form("order broken [in <series> [at <label>]] [in <group>]", "The opposite of `order kept`. `at` names the message that was processed too early.", "", "order broken in A at A3", Make::Term(|c| order(c, false))),
+        form("[stored] order broken [in <series> [at <label>]] [in <group>]", "The opposite of `order kept`. `at` names the message that was processed too early.", "", "order broken in A at A3", Make::Term(|c| order(c, false))),
         form("one owner per queue [in <group>]", "No two consumers in a consumer group processed messages from the same queue at the same time.", "", "one owner per queue", Make::Term(|c| Some(Term::OneOwner { group: c.name("group") }))),
         form("<labels> <event> in this order {when place}", "The event occurred for these messages in this order (only first occurrences count).", "", "A1 A2 B1 handled in this order", Make::Term(in_order)),
         form("<labels> [not] <event> {times when place}", "The event occurred for each of these messages.", "", "B2 handled after A2 dead-lettered", Make::Term(messages)),
@@ -52,7 +52,13 @@ fn order(c: &Captures, kept: bool) -> Option<Term> {
         .filter(|cap| !cap.literal && cap.name == "series")
         .filter_map(|cap| cap.name())
         .collect();
-    Some(Term::Order { kept, series, at: c.label("label"), group: c.name("group") })
+    Some(Term::Order {
+        kept,
+        stored: c.has("stored"),
+        series,
+        at: c.label("label"),
+        group: c.name("group"),
+    })
 }
 
 fn chosen<T: Copy>(table: &[EventRow<T>], word: Option<String>) -> Option<T> {

@@ -81,12 +81,10 @@ pub(crate) fn verdict_views(
 ) -> Vec<VerdictView> {
     let before = expected(lesson);
     let speaker = Speaker { world: session.world(), locale };
-    let violations = session.violations();
     let views = verdicts.iter().map(|verdict| {
         let finding = &verdict.finding;
         let facts = finding.facts.iter().filter_map(|index| session.facts().get(*index));
-        let observed =
-            || expectations::instead(&speaker, &finding.instead, finding.facts.len(), violations);
+        let observed = || expectations::instead(&speaker, &finding.instead, finding.facts.len());
         let (text, instead) = match &verdict.judged {
             Judged::Expectation(index) => (program.expectations[*index].text.clone(), observed()),
             Judged::Refusal(_, refusal) => (speaker.refusal(refusal), observed()),
