@@ -59,6 +59,7 @@ crate::catalogue! {
         option_client_log = "Include the lines that RocketMQ clients would write to their logs", "同时输出模拟的 RocketMQ 客户端日志";
         option_at = "Simulation time, such as 12s or 1m30s (default: the end of the run)", "模拟时刻，例如 12s 或 1m30s（默认为运行结束时）";
         option_in = "Limit the explanation to this consumer group", "只解释对象在指定消费组中的状态";
+        open_outcome = "Cannot tell yet, because the run ends while its consequences go on. Extend it with `run until TIME`.", "暂时无法判断：运行结束时，其后果仍在继续。请用 `run until TIME` 延长运行时间。";
         untested_scenario = "Cannot tell, because the run may differ from what the scenario says. Correct the lines that have a warning.", "无法判断：实际运行可能与场景所写的不一致。请修正带有警告的行。";
         option_allow = "Exit with 0 despite these verdicts: cannot-tell, only-this-time, broken", "即使出现这些结论也以 0 退出：cannot-tell、only-this-time、broken";
         option_fail_on = "With not-guaranteed, also exit with 1 unless every consumer group's order is guaranteed", "取值为 not-guaranteed 时，只要有消费组的顺序没有保证就以 1 退出";

@@ -78,6 +78,7 @@ crate::catalogue! {
         whole_hours(name: &str, value: i64) = "`{name}` is in whole hours, so this value is rounded up to {value} h. Write a number of hours", "`{name}` 的单位是整小时，因此该值向上取整为 {value} 小时。请填写小时数";
         whole_mebibytes(name: &str, value: i64) = "`{name}` is in bytes and is simulated in whole MiB, so this value is rounded up to {value} MiB. Write a multiple of 1048576", "`{name}` 的单位是字节，模拟时以 MiB 为最小单位，因此该值向上取整为 {value} MiB。请填写 1048576 的整数倍";
         empty_chart(end: &str) = "This time chart is not drawn, because it would end at {end}. Give `since` an earlier time", "此时间图不会显示，因为它在 {end} 结束。请为 `since` 指定更早的时间";
+        open_outcome(until: &str) = "This holds at {until}, but the run does not come to rest within the limit for a run without `run until`, so the result can still change. To test a part of the run, write `run until TIME`", "该条件在 {until} 时成立，但在未写 `run until` 时的运行上限内，系统没有静止下来，结果仍可能改变。如果只想检验运行的一部分，请写 `run until TIME`";
         after_the_run(until: &str) = "The run ends at {until}, before the time specified in this condition, so the condition cannot be fully checked. Extend the run with `run until TIME`", "模拟于 {until} 结束，此时还未到该条件指定的时间，因此无法完整验证该条件。请用 `run until TIME` 延长运行时间";
         unknown_message(label: &str) = "No message `{label}` is sent in this run. Check the spelling; names are case-sensitive", "本次运行没有发送消息 `{label}`。请检查拼写，名称区分大小写";
         unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行中不存在名为 `{name}` 的消息系列。请检查拼写，名称区分大小写";
@@ -176,6 +177,7 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::RoundedUp(name, value) => text.whole_mebibytes(name, *value),
         WarningKind::EmptyRange => text.empty_range().to_owned(),
         WarningKind::EmptyChart(end_ms) => text.empty_chart(&write_time(*end_ms)),
+        WarningKind::OpenOutcome(until_ms) => text.open_outcome(&write_time(*until_ms)),
         WarningKind::AfterTheRun(until_ms) => text.after_the_run(&write_time(*until_ms)),
         WarningKind::NewerSetting(name, since) => text.newer_setting(name, &since.to_string()),
         WarningKind::ActingMasterWithGrpc => text.acting_master_with_grpc().to_owned(),

@@ -29,7 +29,7 @@ fn a_scenario_that_tests_what_it_says_has_no_warning() {
 #[test]
 fn one_delivered_series_is_evidence_for_an_order() {
     let blocked = "at 1s A2 fails always\nat 3s p1 sends B1\nexpect order kept in A, B\n";
-    assert_eq!(found(&format!("{HEAD}{SEND}{blocked}")), []);
+    assert_eq!(found(&format!("{HEAD}{SEND}{blocked}run until 13s\n")), []);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{Diagnosis, Finding, Remedy, RemedyEffect, Symptom};
 use lockstep_analysis::guarantee::{Promise, Verdict};
-use lockstep_scenario::Evidence;
+use lockstep_scenario::{has_open_outcome, Evidence};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
@@ -29,13 +29,15 @@ pub fn diagnosis_json(
     let symptoms = symptoms_json(diagnosis, session.world());
     let guarantees: Option<Value> = verdicts
         .map(|all| all.iter().map(|one| guarantee_json(one, all, diagnosis, session)).collect());
+    let run = Evidence::of(session, until_ms, true);
     json!({
         "findings": findings,
         "symptoms": symptoms,
         "guarantees": guarantees,
         "summary": super::summary::serialize(&diagnosis.summary),
         "conclusive": diagnosis.summary.is_conclusive()
-            && !scenario.is_untested(&Evidence::of(session, until_ms, true)),
+            && !scenario.is_untested(&run)
+            && !has_open_outcome(&scenario.program, &run),
         "notes": english(session.world()).reservations(session, diagnosis),
         "unaddressed": english(session.world()).unaddressed(&diagnosis.plan),
         "plan": diagnosis.after.as_ref().map(|_| plan_json(diagnosis, session, scenario)),

@@ -10,7 +10,7 @@ use lockstep_api::json::order::add_order;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explain::PageText;
 use lockstep_i18n::sentence::Speaker;
-use lockstep_scenario::Evidence;
+use lockstep_scenario::{has_open_outcome, Evidence};
 
 use crate::commands::CommandResult;
 use crate::console::Console;
@@ -67,10 +67,18 @@ fn diagnose_file(
             let order = RunOrder::of(&diagnosis, &session, &scenario.source);
             (diagnosis, order, guarantees.then(|| verdicts_at(&session, until_ms)))
         });
-    scenario.warn_about_run(&Evidence::of(&session, until_ms, true), report, console);
+    let run = Evidence::of(&session, until_ms, true);
+    scenario.warn_about_run(&run, report, console);
 
-    let cannot_tell =
-        report.is_untested() || diagnosis.summary.sent == 0 || !diagnosis.summary.is_conclusive();
+    // The diagnosis states its own doubts.
+    let is_conclusive = diagnosis.summary.sent > 0 && diagnosis.summary.is_conclusive();
+    let doubt = if report.is_untested() {
+        Some(console.text().untested_scenario())
+    } else {
+        let is_open = is_conclusive && has_open_outcome(&scenario.program, &run);
+        is_open.then(|| console.text().open_outcome())
+    };
+    let cannot_tell = !is_conclusive || doubt.is_some();
     let of_order = order.groups.iter().filter_map(Negative::of_order);
     let mut negatives = of_order.chain(cannot_tell.then_some(Negative::CannotTell));
     let allowed = Negative::allowed(matches);
@@ -90,8 +98,8 @@ fn diagnose_file(
         return Some(outcome);
     }
 
-    if report.is_untested() && diagnosis.findings.is_empty() {
-        console.out(console.text().untested_scenario());
+    if let Some(doubt) = doubt.filter(|_| diagnosis.findings.is_empty()) {
+        console.out(doubt);
         return Some(outcome);
     }
 

@@ -14,6 +14,7 @@ mod input;
 mod presentation;
 mod print;
 mod program;
+mod run_end;
 mod syntax;
 mod warning;
 
@@ -49,6 +50,7 @@ pub use print::{
 pub use program::{
     Ask, Choice, Expectation, Framing, Goal, Lang, LessonStep, Planned, Program, Text,
 };
+pub use run_end::has_open_outcome;
 pub use syntax::action::{
     Action, ConsumerKind, ConsumerOptions, MessageOptions, OwnKey, ProducerOptions, QueueCounts,
     Reads, ReceiveOptions, RequestPart, ResetScope, Restart, SendOptions, Setting,

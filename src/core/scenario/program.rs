@@ -191,8 +191,11 @@ pub struct Program {
     pub model: Model,
     /// Commands in execution order; indices match the session journal.
     pub commands: Vec<Planned>,
-    /// End time of the run, in ms.
+    /// End time of the run, in ms. Without `run until`, [`load`](crate::load) moves it to the time at
+    /// which the outcome is known.
     pub until_ms: Ms,
+    /// Whether the scenario has a `run until`.
+    pub has_stated_end: bool,
     /// Title.
     pub title: Text,
     /// Short description.

@@ -21,6 +21,7 @@ mod input;
 mod order;
 mod output;
 mod remedies;
+mod run_end;
 mod sending_order;
 mod spelling;
 mod summary;

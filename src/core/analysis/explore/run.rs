@@ -142,10 +142,7 @@ impl Runner {
         horizon_ms: Ms,
         mut observe: impl FnMut(&World, &FactRecord) -> bool,
     ) -> World {
-        let mut world = World::new(self.seed, self.model.clone());
-        for (index, (at_ms, _)) in (0..).zip(journal) {
-            world.schedule_command(*at_ms, index);
-        }
+        let mut world = World::with_journal(self.seed, self.model.clone(), journal);
         while world.next_event_at().is_some_and(|at_ms| at_ms <= horizon_ms) {
             if world.event() >= self.event_limit {
                 self.cut_short.set(true);

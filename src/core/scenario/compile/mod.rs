@@ -28,6 +28,7 @@ use scope::Scope;
 
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::program::Program;
+use crate::run_end;
 use crate::syntax::action::Action;
 use crate::syntax::annotation::annotations;
 use crate::syntax::ast::{LineKind, Scenario, Statement};
@@ -38,13 +39,13 @@ use crate::syntax::prose::first_word;
 use crate::syntax::span::{split, Name, Span};
 use crate::syntax::value::label_range;
 
-/// Time for which a run continues after the latest time mentioned in the scenario.
+/// Time for which a run continues after the latest time in its scenario, or after later activity.
 pub const MARGIN_MS: Ms = 10_000;
 
 /// Seed used when a scenario has no `seed` statement.
 pub(crate) const DEFAULT_SEED: u64 = 1;
 
-/// Normalizes, parses and compiles scenario source.
+/// Normalizes, parses and compiles scenario source, and finds the end of its run.
 ///
 /// # Errors
 /// Returns all syntax and semantic errors, in source order.
@@ -59,6 +60,10 @@ pub fn load(text: &str) -> Result<Program, Vec<Diagnostic>> {
         .map_err(|problems| problems.into_iter().map(relocated).collect::<Vec<_>>())?;
     for expectation in &mut program.expectations {
         expectation.span = canonical.span(expectation.span);
+    }
+
+    if !program.has_stated_end {
+        program.until_ms = run_end::end_ms(&program);
     }
     Ok(program)
 }
@@ -160,6 +165,7 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
         model,
         commands,
         until_ms,
+        has_stated_end: until.is_some(),
         title: lesson.title,
         about: lesson.about,
         framing: lesson.framing,

@@ -9,27 +9,26 @@ use lockstep_sim::protocol::pop::PopFact;
 use super::{Warning, WarningKind};
 use crate::expect::{evaluate, Evidence, State};
 use crate::program::Program;
+use crate::run_end::has_open_outcome;
 use crate::syntax::condition::{Condition, Moment, Term, When, Who};
 use crate::syntax::events::MessageEvent;
 use crate::syntax::span::Name;
 
 pub(super) fn check(program: &Program, run: Option<&Evidence<'_>>) -> Vec<Warning> {
     let delivered = run.filter(|_| !program.expectations.is_empty()).map(Delivered::of);
+    let open_run = std::cell::LazyCell::new(|| run.filter(|run| has_open_outcome(program, run)));
     let mut found = Vec::new();
     for expectation in &program.expectations {
         let holds = std::cell::LazyCell::new(|| {
             run.is_some_and(|run| evaluate(&expectation.condition, run).state == State::Holds)
         });
+        let known = found.len();
         for term in expectation.condition.terms() {
             let kind = match (when(&term.value), &delivered) {
                 (Some(When::Between(from, to)), _) if from > to => Some(WarningKind::EmptyRange),
                 (_, Some(delivered)) => {
-                    let is_open = || {
-                        let so_far = Evidence { ended: false, ..*delivered.run };
-                        let alone = Condition::Term(Box::new(term.clone()));
-                        evaluate(&alone, &so_far).state == State::Open
-                    };
-                    let is_late = last_time(&term.value) > Some(program.until_ms) && is_open();
+                    let is_late = last_time(&term.value) > Some(program.until_ms)
+                        && can_change(&Condition::Term(Box::new(term.clone())), delivered.run);
                     let late = is_late.then_some(WarningKind::AfterTheRun(program.until_ms));
                     late.or_else(|| delivered.lacks(&term.value)).filter(|_| *holds)
                 }
@@ -37,8 +36,18 @@ pub(super) fn check(program: &Program, run: Option<&Evidence<'_>>) -> Vec<Warnin
             };
             found.extend(kind.map(|kind| Warning::new(term.span, kind)));
         }
+
+        let Some(run) = open_run.filter(|_| found.len() == known && *holds) else { continue };
+        if can_change(&expectation.condition, run) {
+            found.push(Warning::new(expectation.span, WarningKind::OpenOutcome(run.now_ms)));
+        }
     }
     found
+}
+
+/// Whether a longer run could give a condition another result.
+fn can_change(condition: &Condition, run: &Evidence<'_>) -> bool {
+    evaluate(condition, &Evidence { ended: false, ..*run }).state == State::Open
 }
 
 fn when(term: &Term) -> Option<&When> {

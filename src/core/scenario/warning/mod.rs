@@ -83,6 +83,8 @@ pub enum WarningKind {
     EmptyChart(Ms),
     /// A condition names a time after the end of the run, which is given in ms, and is undecided.
     AfterTheRun(Ms),
+    /// An expectation holds so far, but the run has ended at this time with its outcome still open.
+    OpenOutcome(Ms),
     /// A condition holds because no message that it is about was delivered.
     NothingDelivered,
     /// An order is kept because no delivered message has a message group.
@@ -155,6 +157,7 @@ impl Warning {
 
             WarningKind::EmptyRange
             | WarningKind::AfterTheRun(_)
+            | WarningKind::OpenOutcome(_)
             | WarningKind::NothingDelivered
             | WarningKind::NoOrderedMessages
             | WarningKind::UnknownSeries(_)
@@ -211,6 +214,7 @@ impl Warning {
             | WarningKind::RoundedUp(..) => "adjusted-value",
             WarningKind::EmptyRange | WarningKind::EmptyChart(_) => "empty-range",
             WarningKind::AfterTheRun(_) => "after-the-run",
+            WarningKind::OpenOutcome(_) => "open-outcome",
             WarningKind::NothingDelivered | WarningKind::NoOrderedMessages => "no-evidence",
             WarningKind::UnknownMessage(_)
             | WarningKind::UnknownSeries(_)

@@ -71,6 +71,15 @@ impl World {
         }
     }
 
+    /// Creates a system in which all commands of a journal are scheduled.
+    pub fn with_journal(seed: u64, model: Model, journal: &[(Ms, Command)]) -> Self {
+        let mut world = Self::new(seed, model);
+        for (index, (at_ms, _)) in (0..).zip(journal) {
+            world.schedule_command(*at_ms, index);
+        }
+        world
+    }
+
     /// The current virtual time.
     pub fn now_ms(&self) -> Ms {
         self.shared.now_ms

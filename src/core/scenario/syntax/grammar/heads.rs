@@ -76,7 +76,7 @@ pub(super) const SETTINGS: Section = Section {
         statement(
             "run until <time>",
             "The time at which the run ends.",
-            "10s after the latest time in the scenario",
+            "When the outcome is known: 10s after the latest time in the scenario or, if they go on beyond that, after the last send, listener call, takeover or offset commit. The search for that end is limited to 50,000 events; a run that does not come to rest within them has the first end",
             "run until 60s",
             |c| Some(Statement::RunUntil(c.ms("time")?)),
         ),
