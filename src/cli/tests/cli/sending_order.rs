@@ -34,6 +34,22 @@ fn sends_that_overtake_each_other_break_the_order() {
 }
 
 #[test]
+fn two_series_of_one_message_group_have_one_sending_order() {
+    let sends = "series A message-group k
+series B message-group k
+producer p1 selects by hash
+producer p2 selects by hash
+at 3s p1 sends A1, travel 2s
+at 3.5s p2 sends B1";
+    let text = scenario(sends, "order kept").run("check a.scn").exits(1).out;
+    assert_contains(&text, "billing processed B1 before A1");
+
+    for kept in [sends.replace("2s", "100ms"), sends.replace(", travel 2s", " delay level 2")] {
+        scenario(&kept, "order kept").run("check a.scn").exits(0);
+    }
+}
+
+#[test]
 fn they_keep_the_stored_order() {
     for sends in OVERTAKINGS {
         scenario(sends, "stored order kept in A").run("check a.scn").exits(0);

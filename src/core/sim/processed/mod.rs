@@ -16,7 +16,7 @@
 //! - An entry is [`Mark::OutOfOrder`] only if it finished before an earlier message. The verdict
 //!   also counts a call that starts while an earlier message is unfinished. If the two still finish
 //!   in order, both entries are [`Mark::InOrder`] and only [`Row::first_violation`] is set.
-//! - Order is that of the message numbers, so a message that overtook another on the way to the
+//! - Order is the sending order, so a message that overtook another on the way to the
 //!   broker is out of order when it is processed first, although the consumer kept the stored
 //!   order. A row whose messages were stored wrongly but processed in order has no mark.
 //! - An entry is marked from the event at which the verdict knows of the violation. That is after

@@ -8,12 +8,14 @@ use crate::protocol::message::Message;
 /// A message group, or a series without one, within a topic.
 pub(super) type Stream = (SeriesId, TopicId);
 
-/// Sorts the messages of a stream: by number within a series, otherwise in stored order.
+/// Sorts the messages of a stream: by number within a series, otherwise in sending order. A delayed
+/// message follows those of other series that were stored before it, since its delay is on purpose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct OrderKey {
     /// Rank in stored order. A message that arrives late takes that of the first message that
     /// overtook it.
     rank: u32,
+    /// The message's number, or 0 if one of another series overtook it.
     number: u32,
     pub msg: MsgId,
 }
@@ -21,7 +23,7 @@ pub(super) struct OrderKey {
 /// The place of a message that is stored for the first time.
 pub(super) struct Placement {
     pub key: OrderKey,
-    /// Whether a message with a higher number was stored before it.
+    /// Whether a later message was stored before it.
     pub is_late: bool,
     /// The first stored message with its label, which is usually the message itself.
     pub original: MsgId,
@@ -53,22 +55,39 @@ impl StreamOrder {
             self.highest.push((message.series, Vec::new()));
             self.highest.len() - 1
         });
-        let highest = &mut self.highest[index].1;
         let number = message.number;
+        let is_delayed = message.delay_level > 0 || message.timer_delay_ms > 0;
 
+        let before_overtaker = |(series, keys): &(SeriesId, Vec<OrderKey>)| {
+            if *series == message.series {
+                let later = keys.get(keys.partition_point(|key| key.number <= number))?;
+                Some(OrderKey { rank: later.rank, number, msg })
+            } else {
+                let later = keys.get(keys.partition_point(|key| key.msg < msg))?;
+                (later.msg > msg && !is_delayed).then_some(OrderKey {
+                    rank: later.rank,
+                    number: 0,
+                    msg,
+                })
+            }
+        };
+        let late_key = self.highest.iter().filter_map(before_overtaker).min();
+        let key = late_key.unwrap_or(OrderKey { rank: self.count, number, msg });
+
+        let highest = &mut self.highest[index].1;
         let same = highest.get(highest.partition_point(|key| key.number < number));
-        let mut original = same.filter(|key| key.number == number).map(|key| key.msg);
+        let same = same.filter(|key| key.number == number).map(|key| key.msg);
+        let original = self.late.get(&(message.series, number)).copied().or(same);
 
-        let overtaker = highest.get(highest.partition_point(|key| key.number <= number)).copied();
-        let key = OrderKey { rank: overtaker.map_or(self.count, |key| key.rank), number, msg };
-        if overtaker.is_none() {
+        let is_late = late_key.is_some();
+        if !is_late {
             highest.push(key);
         } else if original.is_none() {
-            original = Some(*self.late.entry((message.series, number)).or_insert(msg));
+            self.late.insert((message.series, number), msg);
         }
 
         self.count += 1;
-        self.is_broken |= overtaker.is_some() || *self.queue.get_or_insert(queue) != queue;
-        Placement { key, is_late: overtaker.is_some(), original: original.unwrap_or(msg) }
+        self.is_broken |= is_late || *self.queue.get_or_insert(queue) != queue;
+        Placement { key, is_late, original: original.unwrap_or(msg) }
     }
 }
