@@ -128,6 +128,7 @@ crate::catalogue! {
         challenge = "Challenge:", "挑战：";
         goal = "Goal:", "目标：";
         reached = "Goal reached:", "目标达成：";
+        aided = "Only your own changes count, and this run has others. Undo them, or reset.", "只有你自己的更改才算数，而本次运行包含其他更改。请撤销或重置。";
         missed = "This run misses it. Try another change, edit an action, or reset.", "本次运行没有达成目标。请尝试其他更改、编辑操作，或者重置。";
         solved = "solved", "已完成";
         hint = "Hint", "提示";

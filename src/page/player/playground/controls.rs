@@ -12,7 +12,7 @@ use crate::i18n::setup::SetupText;
 use crate::state::history::Version;
 use crate::state::playground::fix::Fix;
 use crate::state::playground::{
-    Addition, Control, ControlText, Conversion, Edit, ManualRun, Notice, Task,
+    Addition, Allowed, Control, ControlText, Conversion, Edit, ManualRun, Notice, Task,
 };
 
 impl Controller {
@@ -30,7 +30,8 @@ impl Controller {
             return;
         }
 
-        let has_tried_fix = self.experiment.tried_fix(&player.text()).is_some();
+        let before = player.text();
+        let has_tried_fix = self.experiment.tried_fix(&before).is_some();
         match self.with_present(player, |experiment, now| experiment.edit(now, control)) {
             Ok(Edit::Act(commands)) => {
                 let is_send = matches!(control, Control::Send { .. } | Control::SendFrom { .. });
@@ -42,6 +43,11 @@ impl Controller {
             }
             Ok(Edit::Rewrite(source)) => self.rewrite(player, control, source),
             Err(error) => self.error = Some(self.explain(control, &error)),
+        }
+
+        // The page offers only the controls that a challenge allows.
+        if !matches!(control, Control::Fix(_) | Control::Vary(_)) {
+            self.experiment.authorship.change(&before, player.text());
         }
     }
 
@@ -61,6 +67,9 @@ impl Controller {
             None => player.run_action(Side::First, commands),
         }
 
+        if Allowed::of(&player.scenario).is_all() {
+            self.experiment.authorship.change(&replaced, player.text());
+        }
         player.record_edit(replaced);
         self.watch(player);
     }
@@ -154,6 +163,7 @@ impl Controller {
 
         self.undo_fix(player, &version);
         player.return_to(&version);
+        self.experiment.authorship.change(&version.text, player.text());
 
         // The script stays, unless it is the source that was undone.
         if self.start.text != replaced {
@@ -193,7 +203,7 @@ impl Controller {
 
     /// Fast-forwards to a time, but not beyond a ready question's answer.
     pub(super) fn skip_to(&mut self, player: &mut Player, until_ms: Ms) {
-        let until_ms = player.answer_ms().map_or(until_ms, |at_ms| until_ms.min(at_ms - 1));
+        let until_ms = player.excerpt_end_ms().map_or(until_ms, |at_ms| until_ms.min(at_ms - 1));
         if player.is_playground() || until_ms > player.until_ms() {
             self.extend_beyond(player, until_ms);
         }
@@ -206,12 +216,13 @@ impl Controller {
 
     /// Moves the end of the run if it is near a time. That is no change to undo.
     pub(crate) fn extend_beyond(&mut self, player: &mut Player, at_ms: Ms) -> bool {
-        let Some(longer) = self.experiment.extended(&player.text(), player.until_ms(), at_ms)
-        else {
+        let before = player.text();
+        let Some(longer) = self.experiment.extended(&before, player.until_ms(), at_ms) else {
             return false;
         };
 
         player.reopen(&Version { text: longer.into(), at_ms: None });
+        self.experiment.authorship.change(&before, player.text());
         true
     }
 }

@@ -42,6 +42,12 @@ impl Controller {
 
     /// Restores the Undo history and the tried fix of a stored run, which the player has open.
     pub(crate) fn restore(&mut self, player: &mut Player, saved: SavedRun) {
+        for (age, version) in saved.versions().enumerate() {
+            if !saved.aided.contains(&age) {
+                self.experiment.authorship.accept(Rc::clone(&version.text));
+            }
+        }
+
         player.set_history(History::with_past(saved.past));
         self.known_text = Rc::clone(&player.scenario.text);
         self.other_start = saved.other_start;
@@ -54,14 +60,20 @@ impl Controller {
     /// Returns the state that a reload needs.
     pub(crate) fn saved_run(&self, player: &Player, origin: Option<Origin>) -> SavedRun {
         let run = player.version();
-        SavedRun {
+        let mut saved = SavedRun {
             fix: self.experiment.tried_fix(&run.text),
             run,
             start: self.start.clone(),
             other_start: self.other_start.clone(),
             origin,
             past: player.history.past().to_vec(),
-        }
+            aided: Vec::new(),
+        };
+
+        let versions = saved.versions().enumerate();
+        let aided = versions.filter(|(_, one)| self.experiment.authorship.is_unproven(&one.text));
+        saved.aided = aided.map(|(age, _)| age).collect();
+        saved
     }
 
     /// Whether the run is the user's own work. A ready question or a Reset is not.

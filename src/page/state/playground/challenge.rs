@@ -1,5 +1,6 @@
 //! Challenges: scenarios with a goal and a list of allowed controls.
 
+pub(super) mod authorship;
 mod identity;
 pub(super) mod outlook;
 

@@ -11,6 +11,7 @@ use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::protocol::command::Command;
 
 use super::actions::{source_with, Script};
+use super::challenge::authorship::Authorship;
 use super::challenge::outlook::{Attempts, Outlook};
 use super::controls::{Change, Situation};
 use super::fix::{self, Fix, TriedFix};
@@ -41,6 +42,7 @@ pub(crate) struct Experiment {
     pub is_replaying: bool,
     wait: Option<Wait>,
     attempts: Attempts,
+    pub authorship: Authorship,
     luck: LuckWatch,
     /// The last source that was looked at, and the ready question that it is.
     asked: (Rc<str>, Option<Asked>),
@@ -108,6 +110,8 @@ pub(crate) struct Report {
     /// `None` outside a challenge.
     pub goal: Option<GoalState>,
     pub outlook: Option<Outlook>,
+    /// Whether the attempt at a challenge has a change that is not the user's own.
+    pub is_aided: bool,
     /// The part of the next three texts that stands below the diagram.
     pub headline: Headline,
     /// The changes that the outcome needs. At the start of a challenge, the heading of its step.
@@ -142,6 +146,11 @@ pub(crate) struct Report {
 }
 
 impl Report {
+    /// Whether the user has solved a challenge.
+    pub(crate) fn is_solved(&self) -> bool {
+        self.goal == Some(GoalState::Reached) && !self.is_aided
+    }
+
     /// Returns the variation that the button beside the sentence plays.
     pub(crate) fn offer(&self) -> Option<&Rc<Variation>> {
         self.doubt.as_ref().filter(|_| self.headline.kind == Headline::LUCK)?.variation.as_ref()
@@ -183,8 +192,10 @@ impl Experiment {
     /// Starts an experiment whose actions are the commands that `script` lacks.
     pub(crate) fn new(script: &str) -> Self {
         let attempts = Attempts::new(script);
+        let authorship = Authorship::new(script);
         let script = Script::of(script);
         Self {
+            authorship,
             script,
             setup: SetupCache::default(),
             rewrite: None,
@@ -364,6 +375,7 @@ impl Experiment {
             board: self.board(present),
             goal: GoalState::of(present.scenario, run),
             outlook: self.attempts.outlook(present, !actions.is_empty()),
+            is_aided: !self.authorship.is_own(&present.text),
             counters: Counters::of(run),
             wait_until_ms: self.wait_until_ms(present).filter(|ms| ms - now_ms >= MIN_WAIT_MS),
             timeline_ms: lengths.find(|ms| *ms >= end_ms).unwrap_or(end_ms),
@@ -373,10 +385,6 @@ impl Experiment {
 
         self.rewrite.take_if(|rewrite| *rewrite.after != *present.text);
         report.fix = self.rewrite.as_ref().and_then(Rewrite::fix);
-        if self.rewrite.as_ref().is_some_and(|last| matches!(last.change, Change::Variation(_))) {
-            // A variation is no attempt, so it cannot be said to help.
-            report.outlook = report.outlook.map(|_| Outlook::Fails);
-        }
         let past = &actions[..actions.partition_point(|index| journal[*index].0 <= now_ms)];
         let last = last_change(self.rewrite.as_ref(), run, past);
         self.narrator.narrate(present, past, last.as_ref(), is_late, &mut report);

@@ -52,9 +52,18 @@ pub(crate) struct SavedRun {
     pub past: Vec<Version>,
     /// The fix that the next Undo removes.
     pub fix: Option<TriedFix>,
+    /// The positions among [`Self::versions`] of the attempts at a challenge that are not the
+    /// user's own.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub aided: Vec<usize>,
 }
 
 impl SavedRun {
+    /// Iterates over the run and its earlier versions, newest first.
+    pub(crate) fn versions(&self) -> impl Iterator<Item = &Version> {
+        [&self.run].into_iter().chain(self.past.iter().rev())
+    }
+
     fn parse(value: &str) -> Option<Self> {
         serde_json::from_str(value).ok()
     }

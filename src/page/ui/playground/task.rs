@@ -41,7 +41,7 @@ pub(super) struct ChallengeProps {
 pub(super) fn ChallengeBar(ChallengeProps { frame, challenge, on }: &ChallengeProps) -> Html {
     let (report, teaching) = (use_playground().unwrap_or_default().report, use_teaching());
     let (text, language) = (ChallengeText(frame.locale), lang(frame.locale));
-    let is_reached = report.goal == Some(GoalState::Reached);
+    let is_reached = report.is_solved();
     let (is_open, hint_count) = (use_state_eq(|| false), use_state_eq(|| 1));
     {
         let is_open = is_open.setter();
@@ -113,6 +113,7 @@ pub(super) fn ChallengeBar(ChallengeProps { frame, challenge, on }: &ChallengePr
 fn progress(report: &Report, locale: Locale) -> Option<String> {
     let text = OutcomeText(locale);
     Some(match (report.goal?, report.outlook) {
+        _ if report.is_aided => ChallengeText(locale).aided().to_owned(),
         (GoalState::Reached, _) => return None,
         (GoalState::Lucky, _) | (GoalState::Open, Some(Outlook::Lucky)) => {
             LuckText(locale).would_be_luck().to_owned()

@@ -198,7 +198,7 @@ fn reaches_goal(number: usize, steps: &[Step], pause_ms: Ms, watch_ms: Ms) -> bo
 }
 
 fn watch(mut page: Page, watch_ms: Ms) -> bool {
-    outcome(&mut page, watch_ms) == Some(GoalState::Reached)
+    outcome(&mut page, watch_ms).is_some() && page.report().is_solved()
 }
 
 /// Returns the page's verdict as soon as the goal's condition holds.
@@ -256,7 +256,32 @@ fn a_lucky_attempt_is_not_on_track_and_its_counterexample_is_no_help() {
     outcome(&mut page, 180_000);
     let variation = page.report().offer().cloned().unwrap();
     page.use_control(&Control::Vary(variation));
-    assert_eq!(page.report().outlook, Some(Outlook::Fails));
+    assert!(page.report().is_aided);
+
+    // The slow call that the counterexample has left behind would reach the goal.
+    take(&mut page, ORDERLY);
+    take(&mut page, Set(SetupKey::Idempotent, ""));
+    assert!(!watch(page, 180_000));
+}
+
+#[test]
+fn a_change_from_elsewhere_does_not_count_until_it_is_gone() {
+    let challenge = Challenge::built_in(7).unwrap();
+    let mut page = attempt(&challenge, &[], 300);
+
+    // Results, the editor and a link all replace the source.
+    let repaired = challenge.source.replace("B1 fails always", "B1 fails once");
+    page.player.continue_with(repaired.into());
+    take(&mut page, AddConsumer);
+    assert_eq!(outcome(&mut page, 180_000), Some(GoalState::Reached));
+    assert!(!page.report().is_solved());
+
+    let saved = page.controller.saved_run(&page.player, None);
+    assert!(saved.aided.contains(&0));
+
+    page.controller.reset(&mut page.player);
+    take(&mut page, limit("5"));
+    assert!(watch(page, 180_000));
 }
 
 #[test]

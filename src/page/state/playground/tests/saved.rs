@@ -15,6 +15,7 @@ fn run(text: &str, past: Vec<Version>) -> SavedRun {
         origin: None,
         past,
         fix: None,
+        aided: Vec::new(),
     }
 }
 
