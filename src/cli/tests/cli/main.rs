@@ -23,6 +23,7 @@ mod output;
 mod remedies;
 mod run_end;
 mod sending_order;
+mod special_settings;
 mod spelling;
 mod summary;
 mod sweep;

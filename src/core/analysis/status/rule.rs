@@ -335,9 +335,8 @@ fn of_client(run: &Run<'_>, client: Option<ClientId>, name: &str) -> Option<Amou
 /// Returns a consumer group's setting, which overrides the model constant.
 fn of_group(run: &Run<'_>, group: Option<GroupId>, name: &str) -> Option<Amount> {
     let of = run.world.shared.group(group?);
-    let model = &run.world.shared.model;
     Some(match name {
-        "maxReconsumeTimes" => match of.effective_max_reconsume_times(model) {
+        "maxReconsumeTimes" => match of.effective_max_reconsume_times() {
             i32::MAX => Amount::Unlimited,
             n => Amount::Count(i64::from(n)),
         },

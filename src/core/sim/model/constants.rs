@@ -142,8 +142,8 @@ model! {
     timer_put_thread_num = 3, "timerPutMessageThreadNum" Number, "MessageStoreConfig";
     /// Period at which the timer wheel's checkpoint is written to disk.
     timer_flush_interval_ms = 1_000, "timerFlushIntervalMs" Milliseconds, "MessageStoreConfig";
-    /// Default retry limit of gRPC consumers and concurrent listeners. With -1, the proxy
-    /// dead-letters every message without delivering it, and concurrent listeners retry 16 times.
+    /// Default retry limit of gRPC consumers. With -1, the proxy dead-letters every message without
+    /// delivering it.
     retry_max_times = 16, "retryMaxTimes" Number, "SubscriptionGroupConfig";
     /// Local retry when a send-back fails.
     send_back_local_retry_ms = 5_000, "submitConsumeRequestLater" Milliseconds, "ConsumeMessageConcurrentlyService";

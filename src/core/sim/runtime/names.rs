@@ -148,8 +148,22 @@ impl Group {
 
     /// Effective `maxReconsumeTimes`: for orderly listeners -1 means without limit
     /// (`Integer.MAX_VALUE`), for concurrent ones the group's retry limit.
-    pub fn effective_max_reconsume_times(&self, model: &Model) -> i32 {
-        crate::rules::retry::max_reconsume_times(model, self.listener, self.max_reconsume_times)
+    pub fn effective_max_reconsume_times(&self) -> i32 {
+        crate::rules::retry::max_reconsume_times(self.listener, self.max_reconsume_times)
+    }
+
+    /// Returns the most deliveries of a failing message to a gRPC or a classic consumer; `None` if
+    /// there is no limit.
+    pub fn attempt_limit(&self, model: &Model, is_grpc: bool) -> Option<u32> {
+        let retries = match (is_grpc, self.pop.retry_max_times) {
+            (true, -1) => model.retry_max_times,
+            (true, own) => i64::from(own),
+            (false, _) => match self.effective_max_reconsume_times() {
+                i32::MAX => return None,
+                own => i64::from(own),
+            },
+        };
+        u32::try_from(retries + 1).ok()
     }
 }
 

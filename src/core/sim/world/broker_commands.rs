@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::commands::{in_range, unknown, Applied};
 use super::World;
-use crate::base::ids::{BrokerId, Ms, Party, ProxyId};
+use crate::base::ids::{BrokerId, Ms, Party, ProducerId, ProxyId};
 use crate::base::time::next_tick;
 use crate::nodes::broker::Broker;
 use crate::nodes::consumer::process::Process;
@@ -181,7 +181,7 @@ impl World {
     }
 
     /// In local mode the n-th proxy runs inside the n-th master, and dies and starts with it.
-    fn local_proxy(&self, broker: BrokerId) -> Option<ProxyId> {
+    pub(super) fn local_proxy(&self, broker: BrokerId) -> Option<ProxyId> {
         let place = self.shared.names.masters().position(|master| master == broker)?;
         (self.shared.model.proxy_local == 1 && place < self.proxies.len())
             .then_some(ProxyId(place as u8))
@@ -233,6 +233,29 @@ impl World {
                 self.shared.at(at_ms, timer);
                 Rc::make_mut(producer).route_poll_ms = Some(at_ms);
             }
+        }
+    }
+
+    /// Lets the route poll of a gRPC producer pass through its proxy's cache, which refreshes the
+    /// entries that are due. Polls are simulated only from a change until that cache has it. Source:
+    /// proxy `RouteActivity.queryRoute`.
+    pub(super) fn query_routes(&mut self, id: ProducerId) {
+        let producer = &self.producers[id.index()];
+        let Some(proxy) = producer.speaks_to(&self.shared) else { return };
+        let is_cut = self.shared.net.is_cut(Party::Producer(id), Party::Proxy(proxy));
+        let Some(proxy) = self.proxies.get_mut(proxy.index()).filter(|one| one.up && !is_cut)
+        else {
+            return;
+        };
+
+        let mut is_stale = false;
+        for info in &producer.routes {
+            is_stale |= !Rc::make_mut(proxy).refresh_route(&self.shared, info.topic);
+        }
+        if is_stale {
+            let at_ms = producer.route_poll_grid(&self.shared).next_at(self.shared.now_ms + 1);
+            self.shared.at(at_ms, Event::Producer(id, ProducerTimer::RoutePoll));
+            Rc::make_mut(&mut self.producers[id.index()]).route_poll_ms = Some(at_ms);
         }
     }
 

@@ -24,7 +24,7 @@ use crate::nodes::consumer::status::Status;
 use crate::nodes::producer::Producer;
 use crate::nodes::proxy::Proxy;
 use crate::protocol::command::{Command, Refusal, MAX_TIME_MS};
-use crate::protocol::event::{BrokerTimer, Event, Packet};
+use crate::protocol::event::{BrokerTimer, Event, Packet, ProducerTimer};
 use crate::protocol::fact::{Fact, FactRecord, StopKind};
 use crate::runtime::shared::Shared;
 
@@ -282,6 +282,9 @@ impl World {
             Event::Producer(id, timer) => {
                 if let Some(producer) = self.producers.get_mut(id.index()) {
                     Rc::make_mut(producer).on_timer(&mut self.shared, timer);
+                    if timer == ProducerTimer::RoutePoll {
+                        self.query_routes(id);
+                    }
                 }
             }
         }

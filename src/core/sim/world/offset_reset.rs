@@ -97,6 +97,9 @@ impl World {
             let Scope { group, target, force, .. } = scope;
             match of.legacy_reset_table(&self.shared, group, queues, target, force) {
                 Ok(table) => self.send_reset(*broker, scope, table),
+                // The proxy drops the request (`ProxyChannel.writeAndFlush`, apache/rocketmq#9038).
+                Err(Refusal::Broker { code: code::CONSUMER_NOT_ONLINE, .. })
+                    if self.has_local_proxy_member(*broker, group) => {}
                 Err(Refusal::Broker { code: code::CONSUMER_NOT_ONLINE, .. }) => {
                     self.reset_directly(*broker, scope)?;
                 }
@@ -104,6 +107,14 @@ impl World {
             }
         }
         Ok(())
+    }
+
+    /// Whether a gRPC consumer of a group is online at a broker, through its local-mode proxy.
+    fn has_local_proxy_member(&self, broker: BrokerId, group: GroupId) -> bool {
+        self.local_proxy(broker).is_some_and(|proxy| {
+            let members = &self.proxies[proxy.index()].clients;
+            members.iter().any(|member| member.group == group && member.connected)
+        })
     }
 
     /// Sends the new offsets from the broker to every online consumer of the group.

@@ -152,7 +152,7 @@ pub(super) fn tray(scene: &Scene<'_>, tokens: &mut Tokens) -> TrayView {
         _ if broadcasts && group.listener == ListenerKind::Concurrent => 0,
         (true, -1) => model.retry_max_times as i32,
         (true, own) => own,
-        (false, _) => group.effective_max_reconsume_times(model),
+        (false, _) => group.effective_max_reconsume_times(),
     };
     TrayView {
         topic: scene.world.shared.names.topics[topic.index()].name.as_str().into(),

@@ -26,7 +26,7 @@ impl Cue {
         let Some(target) = resolve(&subject, world, None) else { return };
 
         let mut text = OrderWords(locale).briefly(found);
-        if found.gap_ms.is_some() || found.slowdown != Some(Slowdown::Failure) {
+        if found.gap_ms.is_some() || found.slowdown != Some(Slowdown::Failures(1)) {
             text = LuckText(locale).mark(&variation.name(locale), &text);
         }
 

@@ -189,7 +189,7 @@ impl<'a> Writer<'a> {
         let shared = &self.run.world.shared;
         match claim.consequence {
             Consequence::Failing { blocked: Some(_), .. } => {
-                let limit = shared.group(claim.group?).effective_max_reconsume_times(&shared.model);
+                let limit = shared.group(claim.group?).effective_max_reconsume_times();
                 (limit == i32::MAX).then(|| self.words.no_retry_limit())
             }
             Consequence::SendFailed { msg, failure: SendFailure::BrokerUnknown, .. } => {

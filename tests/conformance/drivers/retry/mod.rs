@@ -42,7 +42,7 @@ fn effective_max(case: &Case) -> Outcome {
     let mut run = fixture.run();
     run.until(0)?;
     let shared = &run.world.shared;
-    let max = shared.group(GroupId(0)).effective_max_reconsume_times(&shared.model);
+    let max = shared.group(GroupId(0)).effective_max_reconsume_times();
     Ok(Answer::new().with("max", max))
 }
 

@@ -60,11 +60,8 @@ fn can_set_aside(run: &Run<'_>, id: GroupId) -> bool {
     let group = run.world.shared.group(id);
 
     let is_grpc = ownership::is_grpc(run.world, id);
-    let present = if is_grpc {
-        group.pop.retry_max_times
-    } else {
-        group.effective_max_reconsume_times(model)
-    };
+    let present =
+        if is_grpc { group.pop.retry_max_times } else { group.effective_max_reconsume_times() };
     config_history::is_ordered_at(run, id, run.facts.len())
         && (is_grpc || limit_makes_dead_letters(model.version))
         && !(0..=SET_ASIDE_RETRIES as i32).contains(&present)

@@ -83,7 +83,7 @@ impl Case<'_> {
                 let options = run.world.shared.names.listener_options(group);
                 let deliveries = match (of.listener, options.next_delay_level) {
                     (ListenerKind::Concurrent, ..0) => 1,
-                    _ => of.effective_max_reconsume_times(&model).checked_add(1)?,
+                    _ => of.effective_max_reconsume_times().checked_add(1)?,
                 };
                 deliveries.checked_mul(options.max_attempts.into())?
             }

@@ -67,15 +67,5 @@ impl GuaranteeMonitor {
 
 /// Returns the maximum number of attempts for a message; None = unlimited.
 pub(super) fn limit(world: &World, group: GroupId, grpc: bool) -> Option<u32> {
-    let of = world.shared.group(group);
-    let model = &world.shared.model;
-    let retries = match (grpc, of.pop.retry_max_times) {
-        (true, -1) => model.retry_max_times,
-        (true, n) => i64::from(n),
-        (false, _) => match of.effective_max_reconsume_times(model) {
-            i32::MAX => return None,
-            n => i64::from(n),
-        },
-    };
-    u32::try_from(retries + 1).ok()
+    world.shared.group(group).attempt_limit(&world.shared.model, grpc)
 }

@@ -41,6 +41,10 @@ pub struct Route {
 }
 
 impl Route {
+    fn load(shared: &Shared, topic: TopicId) -> Option<Self> {
+        Self::of(&shared.name_server.route(&shared.names, topic), topic, &shared.names)
+    }
+
     /// Converts the name server's route; None when no broker has the topic.
     fn of(route: &name_server::Route, topic: TopicId, names: &Names) -> Option<Self> {
         if route.brokers.is_empty() {
@@ -150,13 +154,18 @@ impl Proxy {
     /// TOPIC_NOT_FOUND when no broker had the topic.
     pub(super) fn route(&mut self, shared: &mut Shared, topic: TopicId) -> Result<Route, GrpcCode> {
         let clock = self.clock(shared, false);
-        let load = || {
-            let route = shared.name_server.route(&shared.names, topic);
-            Route::of(&route, topic, &shared.names)
-        };
+        let load = || Route::load(shared, topic);
         let (route, stale) = touch(&mut self.caches.routes, topic, clock, load);
         self.stale(shared, stale, Cache::Route(topic));
         route.ok_or(GrpcCode::TopicNotFound)
+    }
+
+    /// Reads a topic's route for a client's poll. Returns whether the cache is up to date afterwards.
+    pub(crate) fn refresh_route(&mut self, shared: &Shared, topic: TopicId) -> bool {
+        let clock = self.clock(shared, false);
+        let current = Route::load(shared, topic);
+        touch(&mut self.caches.routes, topic, clock, || current.clone());
+        self.caches.routes[&topic].value == current
     }
 
     /// Returns the cached write queues that the next send will use. None if they must be loaded

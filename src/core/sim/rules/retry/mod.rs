@@ -20,16 +20,12 @@ use crate::model::Model;
 pub(crate) const MAX_RECONSUME_TIMES_DEFAULT: i32 = -1;
 
 /// Returns a classic consumer's effective retry limit. -1 means unlimited (2 147 483 647) for an
-/// orderly listener and the group's default for a concurrent one. Source:
+/// orderly listener and 16 for a concurrent one, whatever the group's `retryMaxTimes`. Source:
 /// `ConsumeMessageOrderlyService.getMaxReconsumeTimes`, `DefaultMQPushConsumerImpl`.
-pub(crate) fn max_reconsume_times(model: &Model, listener: ListenerKind, setting: i32) -> i32 {
+pub(crate) fn max_reconsume_times(listener: ListenerKind, setting: i32) -> i32 {
     match (setting, listener) {
         (MAX_RECONSUME_TIMES_DEFAULT, ListenerKind::Orderly) => i32::MAX,
-        // The client sends its own limit of 16, so a group's limit of -1 does not affect it.
-        (MAX_RECONSUME_TIMES_DEFAULT, ListenerKind::Concurrent) if model.retry_max_times < 0 => 16,
-        (MAX_RECONSUME_TIMES_DEFAULT, ListenerKind::Concurrent) => {
-            i32::try_from(model.retry_max_times).unwrap_or(i32::MAX)
-        }
+        (MAX_RECONSUME_TIMES_DEFAULT, ListenerKind::Concurrent) => 16,
         _ => setting,
     }
 }
@@ -69,10 +65,9 @@ mod tests {
 
     #[test]
     fn orderly_retries_for_ever_by_default() {
-        let model = Model::of(Version(5, 3, 3));
-        assert_eq!(max_reconsume_times(&model, ListenerKind::Orderly, -1), 2_147_483_647);
-        assert_eq!(max_reconsume_times(&model, ListenerKind::Concurrent, -1), 16);
-        assert_eq!(max_reconsume_times(&model, ListenerKind::Orderly, 3), 3);
+        assert_eq!(max_reconsume_times(ListenerKind::Orderly, -1), 2_147_483_647);
+        assert_eq!(max_reconsume_times(ListenerKind::Concurrent, -1), 16);
+        assert_eq!(max_reconsume_times(ListenerKind::Orderly, 3), 3);
     }
 
     #[test]

@@ -92,7 +92,7 @@ impl Client {
         let (queue, number) = (call.queue, call.number);
         let at = (queue, message.offset);
         let group = self.group;
-        let max = shared.group(group).effective_max_reconsume_times(&shared.model);
+        let max = shared.group(group).effective_max_reconsume_times();
         let delay_level = shared.names.listener_options(group).next_delay_level;
         let limit_ms = shared.model.consumer_send_message_back_timeout_ms;
         self.send_request(
@@ -134,7 +134,7 @@ impl Client {
         let broker = self.retry_broker(shared, from.broker, attempts);
         let queue = MessageQueue { broker, ..from };
         let group = self.group;
-        let max = shared.group(group).effective_max_reconsume_times(&shared.model);
+        let max = shared.group(group).effective_max_reconsume_times();
         let times = message.reconsume_times;
         self.send_request(shared, queue.broker, deadline_ms - shared.now_ms, what, |rpc| {
             Packet::SendRetry {

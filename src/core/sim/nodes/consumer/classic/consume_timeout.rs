@@ -55,7 +55,7 @@ impl Client {
         let client = self.id;
         shared.fact(Fact::ConsumeTimedOut { client, queue, offset: offset as u32, msg });
         let group = self.group;
-        let max = shared.group(group).effective_max_reconsume_times(&shared.model);
+        let max = shared.group(group).effective_max_reconsume_times();
         let level = shared.model.clean_expired_level as i8;
         let expired = Expired { queue, serial, message, count };
         let what = Pending::ExpiredBack { expired, normal: None };

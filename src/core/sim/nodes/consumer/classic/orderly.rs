@@ -184,7 +184,7 @@ impl Client {
     /// Sends the next exhausted message of a failed batch to the retry topic; when there is none
     /// left the batch is put back or committed (`checkReconsumeTimes`).
     fn send_exhausted(&mut self, shared: &mut Shared, mut back: BackState) {
-        let max = shared.group(self.group).effective_max_reconsume_times(&shared.model);
+        let max = shared.group(self.group).effective_max_reconsume_times();
         while let Some(message) = back.call.batch.get_mut(back.at) {
             if message.reconsume_times as i64 >= i64::from(max) {
                 let message = *message;
@@ -266,7 +266,7 @@ impl Client {
         let more = 1 + shared.model.retry_times_when_send_failed;
         if !taken && i64::from(back.attempts) < more && shared.now_ms < back.deadline_ms {
             if let Some(message) = back.call.batch.get(back.at).copied() {
-                let max = shared.group(self.group).effective_max_reconsume_times(&shared.model);
+                let max = shared.group(self.group).effective_max_reconsume_times();
                 return self.send_one_back(shared, back, message, max);
             }
         }
