@@ -78,7 +78,9 @@ crate::catalogue! {
         whole_hours(name: &str, value: i64) = "`{name}` is in whole hours, so this value is rounded up to {value} h. Write a number of hours", "`{name}` 的单位是整小时，因此该值向上取整为 {value} 小时。请填写小时数";
         whole_mebibytes(name: &str, value: i64) = "`{name}` is in bytes and is simulated in whole MiB, so this value is rounded up to {value} MiB. Write a multiple of 1048576", "`{name}` 的单位是字节，模拟时以 MiB 为最小单位，因此该值向上取整为 {value} MiB。请填写 1048576 的整数倍";
         empty_chart(end: &str) = "This time chart is not drawn, because it would end at {end}. Give `since` an earlier time", "此时间图不会显示，因为它在 {end} 结束。请为 `since` 指定更早的时间";
-        open_outcome(until: &str) = "This holds at {until}, but the run does not come to rest within the limit for a run without `run until`, so the result can still change. To test a part of the run, write `run until TIME`", "该条件在 {until} 时成立，但在未写 `run until` 时的运行上限内，系统没有静止下来，结果仍可能改变。如果只想检验运行的一部分，请写 `run until TIME`";
+        failed_batch(label: &str) = "{label} comes before a failing message in a batch. The simulated call then does none of its work, but a real listener may process {label} again with each retry. Count `delivered` instead, make the listener idempotent, or use `batch 1`.", "同一批中，{label} 后面有消息失败。模拟时整批都不算处理过，而实际的监听器可能每次重试都再处理一遍 {label}。请改为统计 `delivered`、把监听器设为幂等，或者使用 `batch 1`。";
+        several_topics(key: &str) = "Message group {key} is sent to several topics, and RocketMQ promises no order between topics. Send it to one topic, or test the order within each with `stored order kept`", "消息组 {key} 被发往多个 Topic，而 RocketMQ 不保证 Topic 之间的顺序。请只发往一个 Topic，或用 `stored order kept` 检验各 Topic 内的顺序";
+        open_outcome(until: &str) = "This holds at {until}, but the outcome of the run is still open, so the result can change. Write a later `run until TIME`; for a run that never comes to rest, any time will do", "该条件在 {until} 时成立，但运行的结果尚未确定，仍可能改变。请写一个更晚的 `run until TIME`；如果系统始终不会静止，写任意时间即可";
         after_the_run(until: &str) = "The run ends at {until}, before the time specified in this condition, so the condition cannot be fully checked. Extend the run with `run until TIME`", "模拟于 {until} 结束，此时还未到该条件指定的时间，因此无法完整验证该条件。请用 `run until TIME` 延长运行时间";
         unknown_message(label: &str) = "No message `{label}` is sent in this run. Check the spelling; names are case-sensitive", "本次运行没有发送消息 `{label}`。请检查拼写，名称区分大小写";
         unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行中不存在名为 `{name}` 的消息系列。请检查拼写，名称区分大小写";
@@ -177,12 +179,14 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::RoundedUp(name, value) => text.whole_mebibytes(name, *value),
         WarningKind::EmptyRange => text.empty_range().to_owned(),
         WarningKind::EmptyChart(end_ms) => text.empty_chart(&write_time(*end_ms)),
+        WarningKind::FailedBatch(label) => text.failed_batch(label),
         WarningKind::OpenOutcome(until_ms) => text.open_outcome(&write_time(*until_ms)),
         WarningKind::AfterTheRun(until_ms) => text.after_the_run(&write_time(*until_ms)),
         WarningKind::NewerSetting(name, since) => text.newer_setting(name, &since.to_string()),
         WarningKind::ActingMasterWithGrpc => text.acting_master_with_grpc().to_owned(),
         WarningKind::StrictLocksWithoutActingMaster => text.strict_locks_alone().to_owned(),
         WarningKind::NothingDelivered => text.nothing_delivered().to_owned(),
+        WarningKind::SeveralTopics(key) => text.several_topics(key),
         WarningKind::NoOrderedMessages => text.no_ordered_messages().to_owned(),
         WarningKind::UnknownMessage(label) => text.unknown_message(label),
         WarningKind::UnknownSeries(name) => text.unknown_series(name),

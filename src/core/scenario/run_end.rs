@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{ClientId, Ms};
+use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, MAX_TIME_MS};
 use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
 use lockstep_sim::protocol::pop::PopFact;
@@ -40,9 +41,10 @@ pub(crate) fn end_ms(program: &Program) -> Ms {
     ((activity.last_ms + MARGIN_MS) / 1_000 * 1_000).min(MAX_TIME_MS)
 }
 
-/// Whether a program without `run until` has ended before its outcome is known. `run` is its run.
+/// Whether a program has ended before its outcome is known. `run` is its run. A stated end may cut off
+/// anything except the repeats that the failure of a consumer has made inevitable.
 pub fn has_open_outcome(program: &Program, run: &Evidence<'_>) -> bool {
-    if program.has_stated_end || !run.ended {
+    if !run.ended {
         return false;
     }
 
@@ -52,9 +54,44 @@ pub fn has_open_outcome(program: &Program, run: &Evidence<'_>) -> bool {
         activity.observe(&world, record);
     }
 
+    if program.has_stated_end {
+        return !activity.halted.is_empty() && has_repeat_to_come(run);
+    }
+
     while !activity.is_over(&world) {
         activity.step(&mut world, run.session.journal());
         if activity.last_ms > run.now_ms || world.event() >= MAX_EVENTS {
+            return true;
+        }
+    }
+    false
+}
+
+/// Whether a longer run delivers a message to a consumer group that has already processed it.
+fn has_repeat_to_come(run: &Evidence<'_>) -> bool {
+    let mut world = run.world.clone();
+    let group = |world: &World, client: ClientId| world.clients[client.index()].group();
+
+    let mut processed = BTreeSet::new();
+    for record in run.facts {
+        if let Fact::HandlingEnded { client, msg, outcome: Outcome::Success, .. } = record.fact {
+            processed.insert((group(&world, client), msg));
+        }
+    }
+
+    let last_event = world.event().saturating_add(MAX_SEARCHED_EVENTS).min(MAX_EVENTS);
+    while world.event() < last_event
+        && world.next_event_at().is_some_and(|at_ms| at_ms <= run.now_ms + QUIET_MS)
+    {
+        world.step(run.session.journal());
+        let is_repeat = |record: FactRecord| match record.fact {
+            Fact::HandlingStarted { client, msg, .. } => {
+                let group = group(&world, client);
+                !world.shared.names.group_broadcasts(group) && processed.contains(&(group, msg))
+            }
+            _ => false,
+        };
+        if world.records().any(is_repeat) {
             return true;
         }
     }

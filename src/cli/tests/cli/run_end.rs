@@ -31,6 +31,19 @@ fn a_takeover_plays_out() {
 }
 
 #[test]
+fn a_stated_end_hides_no_repeat_of_a_takeover() {
+    let cut_off = shop(&format!("{CRASH}run until 40s\nexpect A1 handled once"));
+    assert_contains(&cut_off.run("check a.scn").exits(1).out, "still open");
+    assert_contains(&cut_off.run("diagnose a.scn").exits(1).out, "Cannot tell");
+
+    let limited = format!("{CRASH}run until 40s\nexpect A1 handled once before 40s");
+    shop(&limited).run("check a.scn").exits(0);
+
+    let committed = CRASH.replace("22s p1", "2s p1");
+    shop(&format!("{committed}run until 40s\nexpect A1 handled once")).run("check a.scn").exits(0);
+}
+
+#[test]
 fn retries_play_out() {
     let limited = format!("at 0s billing max-reconsume-times 16\n{POISON}");
     shop(&format!("{limited}expect no message dead-lettered")).run("check a.scn").exits(1);
@@ -46,9 +59,10 @@ fn delays_slow_calls_and_invisible_times_play_out() {
                      at 2s p1 sends A1 A2\nat 3s c2 crashes\n\
                      at 4s consumer c3 in audit simple in a loop";
 
-    for lines in [slow, delayed, invisible] {
+    for (lines, consumer) in [(slow, "c1"), (delayed, "c1"), (invisible, "c3")] {
         assert!(end_ms(lines) > 20 * 60_000, "{lines}");
-        shop(&format!("{lines}\nexpect A2 handled after 20m")).run("check a.scn").exits(0);
+        let expectation = format!("expect A2 handled by {consumer} after 20m");
+        shop(&format!("{lines}\n{expectation}")).run("check a.scn").exits(0);
     }
 }
 

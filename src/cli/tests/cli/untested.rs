@@ -38,6 +38,32 @@ fn a_topic_without_fifo_fails_with_the_declaration_to_write() {
 }
 
 #[test]
+fn no_order_is_kept_between_two_topics() {
+    let source = "topic created 1 queue
+topic paid 1 queue
+group billing reads created and paid orderly
+producer p1 to created selects by hash
+consumer c1 in billing
+at 3s p1 sends A1 B1 B2
+at 4s p1 sends A2 to paid
+expect order kept
+expect order kept in A
+expect order kept in B
+expect stored order kept";
+    assert_untested(source, &[(8, "several-topics"), (9, "several-topics")]);
+}
+
+#[test]
+fn every_message_counts_a_resend_with_its_label() {
+    let source = format!("{SHOP}{SENDS}at 5s p1 sends A3\nexpect every message handled once\n");
+    let idempotent = format!("{source}listener of billing is idempotent\n");
+
+    let folder = Folder::new(&[("twice.scn", &source), ("once.scn", &idempotent)]);
+    folder.run("check twice.scn").exits(1);
+    folder.run("check once.scn").exits(0);
+}
+
+#[test]
 fn a_rejection_that_is_expected_passes() {
     let source = format!("{SHOP}{SENDS}expect A1 refused\n");
     let source = source.replace(" FIFO", "").replace(" selects by hash", "");

@@ -123,7 +123,10 @@ fn waits_for_others(
         let waits = others.map(|(_, start, end_ms)| {
             ((until_ms.min(*end_ms) - from_ms.max(observer.at_ms(*start))).max(0), *start)
         });
-        if waits.clone().map(|(wait_ms, _)| wait_ms).sum::<Ms>() >= WAIT_MS {
+
+        // The messages of a batch occupy the queue at the same time.
+        let total_ms: Ms = waits.clone().map(|(wait_ms, _)| wait_ms).sum();
+        if total_ms.min(until_ms - from_ms) >= WAIT_MS {
             let (_, worst) = waits.max()?;
             let is_ordered = config_history::is_ordered_at(&observer.run, group, worst as usize);
             return is_ordered.then(|| vec![worst, started.unwrap_or(one.stored)]);

@@ -105,22 +105,26 @@ fn every(
     by_message: &BTreeMap<MsgId, Vec<usize>>,
     judge: impl Fn(&[usize]) -> State,
 ) -> Evaluation {
-    let total = evidence.world.shared.messages.len();
-    let mut open = !evidence.ended || total == 0;
-    for index in 0..total {
+    // The sends of one label count together, as in a condition that names it.
+    let all = &evidence.world.shared.messages;
+    let mut firsts = BTreeMap::new();
+    let mut by_label: BTreeMap<MsgId, Vec<usize>> = BTreeMap::new();
+    for (index, message) in all.iter().enumerate() {
         let msg = MsgId(index as u32);
-        let indices = by_message.get(&msg).map_or(&[][..], Vec::as_slice);
-        match judge(indices) {
+        let first = *firsts.entry((message.series, message.number, message.topic)).or_insert(msg);
+        by_label.entry(first).or_default().extend(by_message.get(&msg).into_iter().flatten());
+    }
+
+    let mut open = !evidence.ended || by_label.is_empty();
+    for (msg, mut indices) in by_label {
+        indices.order();
+        match judge(&indices) {
             State::Holds => {}
             State::Open => open = true,
             State::Fails => {
                 let own = BTreeMap::from([(msg, evidence.world.shared.label(msg))]);
-                let near = if indices.is_empty() {
-                    evidence.last_about(&own, 3)
-                } else {
-                    indices.to_vec()
-                };
                 let instead = if indices.is_empty() { Instead::Never } else { Instead::Facts };
+                let near = if indices.is_empty() { evidence.last_about(&own, 3) } else { indices };
                 return Evaluation::new(State::Fails, instead, near);
             }
         }

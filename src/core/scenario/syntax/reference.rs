@@ -244,7 +244,9 @@ What was not tested does not pass. `lockstep check` and the editor therefore mak
 | `unused-variation` | A `variation` applies to no choice of its exercise. | no |
 | `rejected-sends` | The type of a topic rejects every message that is sent to it, and no expectation says that a message is `refused` or `not stored`. | yes |
 | `after-the-run` | An expectation holds, but names a time after the end of the run and is not fully tested. | yes |
-| `open-outcome` | An expectation holds so far, but the scenario has no `run until` and its run does not come to rest, as with a message that is retried without a limit. | yes |
+| `open-outcome` | An expectation holds so far, but the scenario has no `run until` and its run does not come to rest, as with a message that is retried without a limit. With `run until`, the run ends after a consumer has failed, and before the takeover repeats a message. | yes |
+| `failed-batch` | An expectation counts how often a message is `handled`, and a later message of its batch failed. The simulated call does none of its work, whereas a real listener may have processed the message. | yes |
+| `several-topics` | `order kept` holds within each topic, but a consumer group receives one of its message groups from several. | yes |
 | `no-evidence` | An expectation holds only because none of its messages was delivered, or because the delivered messages have no message group. | yes |
 | `unused-name` | A message label, a declared or expected series, or one of the tags of a subscription matches no message of the run. | yes |
 | `unfinished-load` | The run ends before all messages of a load are sent. A single message left after 60 or more marks continuous traffic and is not reported. | yes |

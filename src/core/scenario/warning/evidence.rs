@@ -1,8 +1,10 @@
 //! Warnings about expectations that hold without evidence.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::{GroupId, Ms, SeriesId};
+use lockstep_sim::base::ids::{GroupId, Ms, SeriesId, TopicId};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
@@ -10,7 +12,7 @@ use super::{Warning, WarningKind};
 use crate::expect::{evaluate, Evidence, State};
 use crate::program::Program;
 use crate::run_end::has_open_outcome;
-use crate::syntax::condition::{Condition, Moment, Term, When, Who};
+use crate::syntax::condition::{Condition, Moment, Term, Times, When, Who};
 use crate::syntax::events::MessageEvent;
 use crate::syntax::span::Name;
 
@@ -83,36 +85,45 @@ fn last_time(term: &Term) -> Option<Ms> {
 struct Delivered<'a> {
     run: &'a Evidence<'a>,
     series: BTreeSet<(GroupId, SeriesId, bool)>,
+    /// The topics from which each consumer group received each message group.
+    topics: BTreeMap<(GroupId, SeriesId), BTreeSet<TopicId>>,
     any_stored: bool,
 }
 
 impl<'a> Delivered<'a> {
     fn of(run: &'a Evidence<'a>) -> Self {
         let (mut series, mut any_stored) = (BTreeSet::new(), false);
+        let mut topics: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         for record in run.facts {
             match record.fact {
                 Fact::HandlingStarted { client, msg, .. }
                 | Fact::Pop(PopFact::Received { client, msg, .. }) => {
                     let (shared, group) =
                         (&run.world.shared, run.world.clients[client.index()].group());
-                    let is_ordered = shared.message_group(msg).is_some();
-                    series.insert((group, shared.message(msg).series, is_ordered));
+                    let message = shared.message(msg);
+                    let key = shared.names.message_group(message.series);
+                    series.insert((group, message.series, key.is_some()));
+                    if let Some(key) = key {
+                        topics.entry((group, key)).or_default().insert(message.topic);
+                    }
                 }
                 Fact::MessageStored { .. } => any_stored = true,
                 _ => {}
             }
         }
-        Self { run, series, any_stored }
+        Self { run, series, topics, any_stored }
     }
 
     /// Returns what the run lacks to put a term to the test.
     fn lacks(&self, term: &Term) -> Option<WarningKind> {
         use MessageEvent as E;
         match term {
-            Term::Order { kept: true, series, group, .. } if series.is_empty() => {
-                self.lacks_order(None, group.as_ref())
-            }
-            Term::Order { kept: true, series, group, .. } => {
+            Term::Order { kept: true, stored, series, group, .. } => {
+                let spread = self.in_several_topics(series, group.as_ref()).filter(|_| !stored);
+                if spread.is_some() || series.is_empty() {
+                    return spread.or_else(|| self.lacks_order(None, group.as_ref()));
+                }
+
                 let each =
                     series.iter().map(|series| self.lacks_order(Some(series), group.as_ref()));
                 each.collect::<Option<Vec<_>>>()?.pop()
@@ -126,8 +137,56 @@ impl<'a> Delivered<'a> {
                 (denies && (!self.any_stored || self.run.world.clients.is_empty()))
                     .then_some(WarningKind::NothingDelivered)
             }
+            Term::Messages {
+                who,
+                event: E::Handled,
+                times: Some(Times { max: Some(_), .. }),
+                ..
+            } => self.handled_in_failed_batch(|label| match who {
+                Who::Each(labels) => labels.iter().any(|own| own.value == *label),
+                _ => true,
+            }),
+            Term::Exactly { event: E::Handled, .. } => self.handled_in_failed_batch(|_| true),
             _ => None,
         }
+    }
+
+    /// Finds a message that a real listener has handled before another one of its batch failed.
+    /// The simulated call does none of its work.
+    fn handled_in_failed_batch(&self, is_counted: impl Fn(&Label) -> bool) -> Option<WarningKind> {
+        let world = self.run.world;
+        let mut batches = self.run.facts.chunk_by(|one, other| one.event == other.event);
+
+        batches.find_map(|batch| {
+            let calls = batch.iter().filter_map(|record| match record.fact {
+                Fact::HandlingStarted { client, msg, attempt, .. } => {
+                    let group = world.clients[client.index()].group();
+                    let (outcome, _) = world.shared.scripted(group, client, msg, attempt);
+                    let fails = outcome
+                        .is_some_and(|one| !matches!(one, Outcome::Success | Outcome::Commit));
+                    Some((msg, fails, world.shared.names.is_idempotent(group, record.at_ms)))
+                }
+                _ => None,
+            });
+
+            let failing = calls.clone().position(|(_, fails, _)| fails)?;
+            let repeated = calls.take(failing).filter(|(.., is_idempotent)| !is_idempotent);
+            let label = repeated.map(|(msg, ..)| world.shared.label(msg)).find(&is_counted)?;
+            Some(WarningKind::FailedBatch(label.to_string()))
+        })
+    }
+
+    /// Finds a message group of the `series`, or of any if there are none, with more than one topic.
+    fn in_several_topics(&self, series: &[Name], group: Option<&Name>) -> Option<WarningKind> {
+        let names = &self.run.world.shared.names;
+        let key_of = |name: &Name| names.message_group(names.series(&name.value)?);
+
+        let spread = self.topics.iter().filter(|(_, topics)| topics.len() > 1);
+        let (_, key) = spread.map(|(of, _)| *of).find(|(of_group, key)| {
+            group.is_none_or(|name| names.group(&name.value) == Some(*of_group))
+                && (series.is_empty() || series.iter().any(|name| key_of(name) == Some(*key)))
+        })?;
+        names.series[key.index()].key.clone().map(WarningKind::SeveralTopics)
     }
 
     fn lacks_order(&self, series: Option<&Name>, group: Option<&Name>) -> Option<WarningKind> {

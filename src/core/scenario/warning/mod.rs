@@ -85,10 +85,15 @@ pub enum WarningKind {
     AfterTheRun(Ms),
     /// An expectation holds so far, but the run has ended at this time with its outcome still open.
     OpenOutcome(Ms),
+    /// A condition counts how often messages are handled, and this one was in a failed batch before
+    /// the message that failed.
+    FailedBatch(String),
     /// A condition holds because no message that it is about was delivered.
     NothingDelivered,
     /// An order is kept because no delivered message has a message group.
     NoOrderedMessages,
+    /// An order is kept within each topic, but this message group was delivered from several.
+    SeveralTopics(String),
     /// No message has this label.
     UnknownMessage(String),
     /// No message belongs to this series.
@@ -158,8 +163,10 @@ impl Warning {
             WarningKind::EmptyRange
             | WarningKind::AfterTheRun(_)
             | WarningKind::OpenOutcome(_)
+            | WarningKind::FailedBatch(_)
             | WarningKind::NothingDelivered
             | WarningKind::NoOrderedMessages
+            | WarningKind::SeveralTopics(_)
             | WarningKind::UnknownSeries(_)
             | WarningKind::UnusedVariation => Some(Untested::Claim),
 
@@ -215,6 +222,8 @@ impl Warning {
             WarningKind::EmptyRange | WarningKind::EmptyChart(_) => "empty-range",
             WarningKind::AfterTheRun(_) => "after-the-run",
             WarningKind::OpenOutcome(_) => "open-outcome",
+            WarningKind::SeveralTopics(_) => "several-topics",
+            WarningKind::FailedBatch(_) => "failed-batch",
             WarningKind::NothingDelivered | WarningKind::NoOrderedMessages => "no-evidence",
             WarningKind::UnknownMessage(_)
             | WarningKind::UnknownSeries(_)
