@@ -137,6 +137,7 @@ impl Root {
             Msg::SeekBookmark(next) => play.seek_bookmark(next),
             Msg::MoreHints(goal) => play.answers_mut().open_hint(goal),
             Msg::AskAgain(ask) => play.ask_again(ask),
+            Msg::SetExcerpt(period) => play.set_excerpt(period),
             Msg::SetSpeed(speed) => play.set_speed(speed),
             Msg::SetStop(stop) => play.set_stop(stop),
             msg => return self.state.act(msg),

@@ -44,6 +44,10 @@ impl Player {
     /// Returns the condition that applies now. Passages and the playground follow it only in the
     /// workbench, where it can be seen and changed.
     pub(super) fn auto_pause(&self) -> StopAt {
+        if self.excerpt_end_ms().is_some() && self.stop == StopAt::FirstViolation {
+            // The violation begins before its harm can be seen.
+            return StopAt::Never;
+        }
         if self.passage.is_none() && !self.has_controls() {
             return self.stop;
         }

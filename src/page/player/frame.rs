@@ -68,7 +68,7 @@ impl Player {
     ) -> bool {
         let next_step = self.step().map_or(0, |step| step + 1);
         let question_ms = self.next_question().filter(|_| asks());
-        let answer_ms = self.answer_ms();
+        let excerpt_ms = self.excerpt_end_ms();
         let before_ms = self.now();
         let target_ms = self.advance_clock(real_ms, lang);
 
@@ -84,7 +84,8 @@ impl Player {
             StopAt::FirstViolation | StopAt::Selected | StopAt::Never => None,
         };
         let question_ms = question_ms.filter(|_| stop != StopAt::Never);
-        let pauses = [stop_ms, question_ms, answer_ms, self.destination_ms()].into_iter().flatten();
+        let pauses =
+            [stop_ms, question_ms, excerpt_ms, self.destination_ms()].into_iter().flatten();
         let end_ms = pauses.fold(self.until_ms(), Ms::min);
 
         let (halt, has_run_events) = self.run_events(end_ms.min(target_ms as Ms), stop, selection);

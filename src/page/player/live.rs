@@ -130,7 +130,8 @@ impl Player {
             Upcoming::Quiet(until_ms) => self.gap = Gap { until_ms, is_busy: false },
             Upcoming::Busy(until_ms) => self.gap = Gap { until_ms, is_busy: true },
             Upcoming::Passage(passage)
-                if passage.to.1 > self.answer_ms().map_or(self.until_ms(), |at_ms| at_ms - 1) =>
+                if passage.to.1
+                    > self.excerpt_end_ms().map_or(self.until_ms(), |at_ms| at_ms - 1) =>
             {
                 self.gap = Gap { until_ms: passage.to.1, is_busy: true };
             }

@@ -95,8 +95,9 @@ pub(crate) struct Player {
     gap: live::Gap,
     passage: Option<passage::Playing>,
     pending: Option<PendingSeek>,
-    /// The part of a ready question up to its answer. Playback pauses at its end, and repeats it.
-    question: Option<Range<Ms>>,
+    /// A ready question up to its answer, or a counterexample up to its harm. Playback pauses at its
+    /// end, and repeats it.
+    excerpt: Option<Range<Ms>>,
     tour: Tour,
     /// The real time for which the tour has rested on the open scene.
     tour_rest_ms: f64,
@@ -134,7 +135,7 @@ impl Player {
             gap: live::Gap::default(),
             passage: None,
             pending: None,
-            question: None,
+            excerpt: None,
             tour: Tour::Off,
             tour_rest_ms: 0.0,
             real_time,
@@ -149,7 +150,7 @@ impl Player {
         self.second = None;
         self.written = None;
         self.pending = None;
-        self.question = None;
+        self.excerpt = None;
         if self.tour != Tour::Over || !scenario.scene.is_some_and(SceneId::is_last) {
             self.tour = Tour::Off;
         }

@@ -1,5 +1,7 @@
 //! Playing, pausing, and stepping and seeking by event, decision, step, bookmark or time.
 
+use std::ops::Range;
+
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::compare::{Runs, Side};
@@ -26,16 +28,20 @@ impl Player {
         if !self.clock.playing() && self.now() >= self.until_ms() && self.passage.is_none() {
             self.seek_time(0);
         }
-        if let Some(answered) = self.question.clone().filter(|period| period.end == self.now()) {
-            self.jump_to(answered.start);
+        if let Some(watched) = self.excerpt.clone().filter(|period| period.end == self.now()) {
+            self.jump_to(watched.start);
         }
         self.restart_frame_time();
         self.resume();
     }
 
-    /// Returns the time of a ready question's answer, if that is still to come.
-    pub(super) fn answer_ms(&self) -> Option<Ms> {
-        Some(self.question.as_ref()?.end).filter(|at_ms| *at_ms > self.now())
+    pub(crate) fn set_excerpt(&mut self, period: Range<Ms>) {
+        self.excerpt = Some(period);
+    }
+
+    /// Returns the end of the excerpt, if that is still to come.
+    pub(super) fn excerpt_end_ms(&self) -> Option<Ms> {
+        Some(self.excerpt.as_ref()?.end).filter(|at_ms| *at_ms > self.now())
     }
 
     /// Lets the clock run from where it is.

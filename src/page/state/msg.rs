@@ -1,5 +1,6 @@
 //! Messages from views to [`crate::app::App`], which alone handles them, and their payload types.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_scenario::Variant;
@@ -47,6 +48,8 @@ pub(crate) enum Msg {
     SeeWhy(usize),
     /// Reveals the next hint for a goal (0-based).
     MoreHints(usize),
+    /// Lets playback run to the end of a period, pause there, and then repeat it.
+    SetExcerpt(Range<Ms>),
     /// Sets the playback speed, in virtual ms per real ms.
     SetSpeed(f64),
     /// Sets the granularity of the step buttons.

@@ -54,7 +54,7 @@ impl Controller {
             return Redraw::Page;
         }
 
-        player.question = self.experiment.asked(&player.text()).map(|asked| asked.period.clone());
+        player.excerpt = self.experiment.asked(&player.text()).map(|asked| asked.period.clone());
         if self.hurry_to_answer(player) {
             return Redraw::Page;
         }
@@ -76,8 +76,11 @@ impl Controller {
     fn hurry_to_answer(&mut self, player: &mut Player) -> bool {
         let now_ms = player.now();
         let is_waiting = player.is_playing() && player.playhead().is_none();
-        let end_ms =
-            self.report().wait_until_ms.zip(player.answer_ms()).map(|(one, other)| one.min(other));
+        let end_ms = self
+            .report()
+            .wait_until_ms
+            .zip(player.excerpt_end_ms())
+            .map(|(one, other)| one.min(other));
         let Some(end_ms) = end_ms.filter(|ms| is_waiting && ms - now_ms >= LONG_WAIT_MS) else {
             self.waiting_since_ms = None;
             return false;
