@@ -65,6 +65,7 @@ crate::catalogue! {
         option_fail_on = "With not-guaranteed, also exit with 1 unless every consumer group's order is guaranteed", "取值为 not-guaranteed 时，只要有消费组的顺序没有保证就以 1 退出";
         option_codes = "Print the codes in the JSON of diagnose instead", "改为输出 diagnose 的 JSON 代码表";
         option_verbose = "Print every finding with its evidence, replays and changes", "输出每个问题的证据、重放结果和修改方案";
+        option_cross_limits = "With --json, add a scenario that crosses each limit of a guaranteed order", "与 --json 一起使用：为顺序保证的每个边界附上一个越过它的场景";
         option_guarantees = "Also list each ordering and delivery guarantee and whether it held", "同时列出各项顺序保证和投递保证的检查结果";
         option_markdown = "Print a Markdown report, which also has the findings", "输出 Markdown 报告，其中还包含发现的问题";
         option_with = "Compare the scenario with a variant of itself", "将场景与它的一个变体对比";

@@ -19,7 +19,7 @@ const SIM_LAYERS: [&str; 10] = [
     "processed",
 ];
 /// Modules of `lockstep-analysis`. Each may import only those before it.
-const ANALYSIS_LAYERS: [&str; 18] = [
+const ANALYSIS_LAYERS: [&str; 19] = [
     "work",
     "command_index",
     "index",
@@ -31,6 +31,7 @@ const ANALYSIS_LAYERS: [&str; 18] = [
     "sweep",
     "limits",
     "cause",
+    "conditions",
     "guarantee",
     "counterfactual",
     "order",

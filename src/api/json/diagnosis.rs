@@ -120,11 +120,12 @@ fn guarantee_json(
     session: &Session,
 ) -> Value {
     let speaker = english(session.world());
+    let disorder = speaker.diagnosed_disorder(verdict, diagnosis);
     json!({
         "code": guarantee_code(verdict.guarantee),
         "group": verdict.group.map(|group| speaker.group(group)),
         "guaranteed": verdict.promise == Promise::Given,
-        "violations": verdict.breaches,
+        "violations": verdict.breaches.max(disorder.overtaken + disorder.overlapped),
         "first_at_ms": verdict.first.map(|violation| violation.at_ms),
         "text": speaker.diagnosed_verdict(verdict, all, diagnosis),
     })

@@ -1,9 +1,10 @@
 //! The order verdicts as JSON.
 
 use lockstep_analysis::diagnose::RunOrder;
-use lockstep_analysis::order::{Counterexample, Flaw, GroupOrder};
+use lockstep_analysis::order::{cross_limit, Counterexample, Flaw, GroupOrder, Limit};
 use lockstep_i18n::order::{OrderReport, OrderWords};
 use lockstep_i18n::Locale;
+use lockstep_sim::session::Session;
 use serde_json::{json, Value};
 
 const WORDS: OrderWords = OrderWords(Locale::En);
@@ -21,6 +22,19 @@ pub fn add_order(diagnosis: &mut Value, order: &RunOrder) {
     }
 }
 
+/// Gives each limit in the JSON of a diagnosis a scenario that crosses it. `session` is the run of
+/// `source`.
+pub fn add_limit_sources(diagnosis: &mut Value, order: &RunOrder, session: &Session, source: &str) {
+    let own = order.groups.iter().enumerate().filter(|(_, order)| order.same_as.is_none());
+    for (group, order) in own {
+        for (index, limit) in order.limits.iter().enumerate() {
+            let playback = cross_limit(session, source, &order.group, limit.code());
+            diagnosis["order"][group]["limits"][index]["source"] =
+                json!(playback.map(|one| one.source));
+        }
+    }
+}
+
 fn group_json(order: &GroupOrder) -> Value {
     json!({
         "group": order.group,
@@ -28,7 +42,18 @@ fn group_json(order: &GroupOrder) -> Value {
         "text": OrderReport::of(order, Locale::En).paragraph(Locale::En),
         "conditions": order.flaws.iter().map(flaw_json).collect::<Value>(),
         "counterexample": order.counterexample.as_ref().map(counterexample_json),
+        "limits": order.limits.iter().map(limit_json).collect::<Value>(),
+        "same_as": order.same_as,
     })
+}
+
+fn limit_json(limit: &Limit) -> Value {
+    let value = match limit {
+        Limit::CallTime { invisible_ms } => json!(invisible_ms),
+        Limit::Failures { count, .. } => json!(count),
+        Limit::Outage { broker: name } | Limit::Resize { topic: name } => json!(name),
+    };
+    json!({ "code": limit.code(), "value": value, "text": WORDS.limit(limit), "source": null })
 }
 
 fn flaw_json(flaw: &Flaw) -> Value {

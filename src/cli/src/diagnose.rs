@@ -6,7 +6,7 @@ use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::order::OrderVerdict;
 use lockstep_api::json::diagnosis::diagnosis_json;
-use lockstep_api::json::order::add_order;
+use lockstep_api::json::order::{add_limit_sources, add_order};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explain::PageText;
 use lockstep_i18n::sentence::Speaker;
@@ -28,6 +28,7 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
         options::paths(text),
         options::flag("verbose", text.option_verbose()),
         options::flag("guarantees", text.option_guarantees()),
+        options::flag("cross-limits", text.option_cross_limits()).requires("json"),
         options::valued("fail-on", "VERDICT", text.option_fail_on())
             .value_parser([CANNOT_TELL, NOT_GUARANTEED])
             .action(ArgAction::Append)
@@ -95,6 +96,9 @@ fn diagnose_file(
     if options::is_json(matches) {
         report.result = diagnosis_json(&diagnosis, verdicts.as_deref(), &session, &scenario);
         add_order(&mut report.result, &order);
+        if matches.get_flag("cross-limits") {
+            add_limit_sources(&mut report.result, &order, &session, &scenario.source);
+        }
         return Some(outcome);
     }
 

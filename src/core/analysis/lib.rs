@@ -4,6 +4,7 @@
 mod cause;
 mod change;
 mod command_index;
+mod conditions;
 pub mod counterfactual;
 pub mod diagnose;
 pub mod explain;

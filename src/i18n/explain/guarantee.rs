@@ -66,6 +66,7 @@ crate::catalogue! {
         await_termination(group: &str) = "Give consumers in {group} time to finish in-flight messages on shutdown (awaitTerminationMillisWhenShutdown).", "让 {group} 的消费者先处理完当前消息再停止（awaitTerminationMillisWhenShutdown）。";
         same_subscriptions(group: &str) = "Use the same subscription for all consumers in {group}. Another service needs its own consumer group.", "保持 {group} 内所有消费者的订阅关系一致。其他服务须使用单独的消费组。";
         retry_queues(group: &str) = "Configure at least one retry queue (retryQueueNums) for {group}.", "为 {group} 配置至少一个重试队列（retryQueueNums）。";
+        receive_loop(consumer: &str) = "Make {consumer} process and acknowledge each message before the next.", "让 {consumer} 处理并确认完一条消息，再处理下一条。";
         no_accelerator(group: &str) = "Disable enableFifoConsumeAccelerator on the push consumers in {group}.", "关闭 {group} 中 PushConsumer 的 enableFifoConsumeAccelerator。";
     }
 }
@@ -131,6 +132,7 @@ impl Speaker<'_> {
     /// Describes a missing precondition of a guarantee.
     pub fn missing(&self, missing: &Missing) -> String {
         let text = GuaranteeText(self.locale);
+        let order = OrderText(self.locale);
         let series = |id: lockstep_sim::base::ids::SeriesId| {
             let series = &self.world.shared.names.series[id.index()];
             series.key.clone().unwrap_or_else(|| series.name.clone())
@@ -174,6 +176,17 @@ impl Speaker<'_> {
             }
             Missing::SameSubscriptions(group) => text.same_subscriptions(self.group(group)),
             Missing::RetryQueues(group) => text.retry_queues(self.group(group)),
+            Missing::OneSelector(id) => order.use_one_selector(&series(id)),
+            Missing::OneClientType(group) => order.use_one_client(self.group(group)),
+            Missing::ReadQueues(topic) => order.read_all_queues(self.topic(topic)),
+            Missing::Retries(group) => order.allow_retries(self.group(group)),
+            Missing::SpareInvisibleTime(group) | Missing::NoExpiry(group) => {
+                order.spare_invisible_time(self.group(group))
+            }
+            Missing::NoDeadLetter(group) => order.check_previous(self.group(group)),
+            Missing::ReceiveLoop(client) => {
+                text.receive_loop(&self.world.shared.names.clients[client.index()])
+            }
             Missing::QueueBlock => text.queue_block().to_owned(),
             Missing::NoAccelerator(group) => text.no_accelerator(self.group(group)),
         }
@@ -199,6 +212,15 @@ impl Speaker<'_> {
         self.verdict_with(verdict, is_counted.then(|| self.disorder_total(disorder)))
     }
 
+    /// Returns the disorder that violates a guarantee: that of its consumer group, against the
+    /// sending order, if it is "Processed in order".
+    pub fn diagnosed_disorder(&self, verdict: &Verdict, diagnosis: &Diagnosis) -> Disorder {
+        let group = verdict.group.filter(|_| verdict.guarantee == Guarantee::OrderHandled);
+        let name = group.map(|group| self.group(group));
+        let own = diagnosis.summary.groups.iter().filter(|one| Some(one.group.as_str()) == name);
+        own.fold(Disorder::default(), |sum, one| sum + one.figures.disorder)
+    }
+
     /// Like [`Self::verdict`], for one of `all` verdicts on a diagnosed run. A check that has found
     /// no violation gives way to the findings that it does not cover.
     pub fn diagnosed_verdict(
@@ -207,10 +229,8 @@ impl Speaker<'_> {
         all: &[Verdict],
         diagnosis: &Diagnosis,
     ) -> String {
-        let name = verdict.group.map(|group| self.group(group));
-        let own = diagnosis.summary.groups.iter().filter(|one| Some(one.group.as_str()) == name);
-        let disorder = own.fold(Disorder::default(), |sum, one| sum + one.figures.disorder);
-        if verdict.guarantee == Guarantee::OrderHandled && !disorder.is_empty() {
+        let disorder = self.diagnosed_disorder(verdict, diagnosis);
+        if !disorder.is_empty() {
             return self.counted_verdict(verdict, disorder);
         }
 

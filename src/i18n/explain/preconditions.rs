@@ -37,6 +37,14 @@ crate::catalogue! {
         subscriptions(group: &str) = "consumers in {group} have different subscriptions", "{group} 内消费者的订阅关系不一致";
         broadcasting(group: &str) = "{group} is in broadcasting mode, which does not retry through the broker", "{group} 使用广播模式，不会通过 Broker 重试";
         no_retry_queue(group: &str) = "{group} has no retry queue (retryQueueNums)", "{group} 没有重试队列（retryQueueNums）";
+        selectors(series: &str) = "the producers of message group {series} select different queues", "消息组 {series} 的各个生产者选了不同的队列";
+        mixed_clients(group: &str) = "{group} runs 4.x and gRPC consumers at the same time", "{group} 中同时运行着 4.x 和 gRPC 消费者";
+        no_retry(group: &str) = "{group} allows no retry", "{group} 不允许重试";
+        short_invisible_time(group: &str) = "the invisible time of {group} leaves too little room", "{group} 的不可见时间余量不足";
+        dead_letter(group: &str) = "an ordered message was set aside in {group}", "{group} 有顺序消息被搁置";
+        unread_queues(topic: &str) = "{topic} has fewer read queues than write queues", "{topic} 的读队列少于写队列";
+        expiry(group: &str) = "an invisible time expired in {group} while a consumer held the message", "{group} 的消息还没处理完，不可见时间就到期了";
+        scripted(consumer: &str) = "the scenario scripts the receives and acks of {consumer}", "{consumer} 的接收和确认由场景逐条指定";
         accelerator(group: &str) = "enableFifoConsumeAccelerator is on in {group}", "{group} 开启了 enableFifoConsumeAccelerator";
     }
 }
@@ -81,6 +89,14 @@ impl Speaker<'_> {
             Missing::SameSubscriptions(group) => text.subscriptions(self.group(group)),
             Missing::Clustering(group) => text.broadcasting(self.group(group)),
             Missing::RetryQueues(group) => text.no_retry_queue(self.group(group)),
+            Missing::OneSelector(id) => text.selectors(series(id)),
+            Missing::OneClientType(group) => text.mixed_clients(self.group(group)),
+            Missing::ReadQueues(topic) => text.unread_queues(self.topic(topic)),
+            Missing::Retries(group) => text.no_retry(self.group(group)),
+            Missing::SpareInvisibleTime(group) => text.short_invisible_time(self.group(group)),
+            Missing::NoDeadLetter(group) => text.dead_letter(self.group(group)),
+            Missing::NoExpiry(group) => text.expiry(self.group(group)),
+            Missing::ReceiveLoop(client) => text.scripted(&shared.names.clients[client.index()]),
             Missing::QueueBlock => text.group_blocking().to_owned(),
             Missing::NoAccelerator(group) => text.accelerator(self.group(group)),
         }

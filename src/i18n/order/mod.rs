@@ -1,8 +1,10 @@
 //! The order verdict in words: whether the order is guaranteed, why not, and what breaks it.
 
+use std::ops::Range;
+
 use lockstep_analysis::diagnose::{Diagnosis, RunOrder};
 use lockstep_analysis::order::{
-    Flaw, FlawKind, GroupOrder, OrderVerdict, Slowdown, Unchecked, Variation,
+    Flaw, FlawKind, GroupOrder, Harm, Limit, OrderVerdict, Playback, Slowdown, Unchecked, Variation,
 };
 use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
@@ -17,18 +19,22 @@ mod text;
 /// The verdict of one consumer group, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OrderReport {
+    /// The name of the consumer group.
+    pub group: String,
     /// The [code](OrderVerdict::code) of the verdict.
     pub verdict: String,
     /// The verdict as a sentence.
     pub heading: String,
-    /// The conditions that fail, or else the limits of the verdict.
+    /// The conditions that fail, and the reason why messages are not checked.
     pub reasons: Vec<String>,
+    /// The limits of a guarantee, each with its [code](Limit::code).
+    pub limits: Vec<(String, String)>,
     /// One change for each failing condition.
     pub remedies: Vec<String>,
     /// The variation that breaks the order, and its effect.
     pub counterexample: Option<String>,
-    /// The scenario with that variation, and the time from which it differs.
-    pub replay: Option<(String, Ms)>,
+    /// The scenario with that variation, and the period that shows its effect.
+    pub replay: Option<(String, Range<Ms>)>,
 }
 
 impl OrderReport {
@@ -39,18 +45,46 @@ impl OrderReport {
 
         let mut reasons = Vec::from_iter(order.flaws.iter().map(|flaw| words.reason(flaw)));
         reasons.extend(order.unchecked.as_ref().map(|unchecked| words.unchecked(unchecked)));
-        if order.verdict == OrderVerdict::Guaranteed {
-            reasons.push(OrderText(locale).limits().to_owned());
-        }
+        let limits = order.limits.iter().map(|limit| (limit.code().to_owned(), words.limit(limit)));
 
         Self {
+            group: order.group.clone(),
+            limits: limits.collect(),
             verdict: order.verdict.code().to_owned(),
             heading: words.heading(order),
             reasons,
             remedies: order.flaws.iter().map(|flaw| words.remedy(flaw)).collect(),
             counterexample: found.map(|found| words.counterexample(&found.variation)),
-            replay: found.map(|found| (found.source.clone(), found.variation.from_ms)),
+            replay: found.cloned().map(Playback::from).map(|one| (one.source, one.period)),
         }
+    }
+
+    /// Describes the verdicts that `is_shown`. Identical consumer groups share one report.
+    fn all(
+        groups: &[GroupOrder],
+        locale: Locale,
+        is_shown: impl Fn(&GroupOrder) -> bool,
+    ) -> Vec<Self> {
+        let report = |order: &GroupOrder| {
+            let mut report = Self::of(order, locale);
+            let same = groups.iter().filter(|other| other.same_as.as_ref() == Some(&order.group));
+            let names = Vec::from_iter(same.map(|other| other.group.as_str()));
+            if !names.is_empty() {
+                let sentence = OrderText(locale).identical(&names.join(locale.pick(", ", "、")));
+                report.heading = [report.heading, sentence].join(locale.pick(" ", ""));
+            }
+            report
+        };
+        groups
+            .iter()
+            .filter(|order| order.same_as.is_none() && is_shown(order))
+            .map(report)
+            .collect()
+    }
+
+    /// Returns the words that lead to the limits, if there are any.
+    pub fn limits_label(&self, locale: Locale) -> Option<&'static str> {
+        (!self.limits.is_empty()).then(|| OrderText(locale).limits())
     }
 
     /// Returns the parts after the heading, each with its label.
@@ -64,8 +98,13 @@ impl OrderReport {
         all.into_iter().filter(|(_, sentences)| !sentences.is_empty()).collect()
     }
 
-    /// Formats the report as lines. One without a remedy is a single paragraph.
+    /// Formats the report as lines. One without a limit or a remedy is a single paragraph.
     pub(crate) fn lines(&self, locale: Locale) -> Vec<String> {
+        if let Some(label) = self.limits_label(locale) {
+            let heading = [&self.heading, label].join(locale.pick(" ", ""));
+            let limits = self.limits.iter().map(|(_, sentence)| format!("  {sentence}"));
+            return [heading].into_iter().chain(limits).collect();
+        }
         if self.remedies.is_empty() {
             return vec![self.paragraph(locale)];
         }
@@ -81,8 +120,11 @@ impl OrderReport {
     /// Formats the whole report as one paragraph.
     pub fn paragraph(&self, locale: Locale) -> String {
         let rest = self.reasons.iter().chain(&self.counterexample).chain(&self.remedies);
-        let sentences: Vec<&str> =
-            [&self.heading].into_iter().chain(rest).map(|one| &**one).collect();
+        let mut sentences = vec![self.heading.as_str()];
+        sentences.extend(self.limits_label(locale));
+        sentences.extend(
+            self.limits.iter().map(|(_, sentence)| sentence).chain(rest).map(String::as_str),
+        );
         sentences.join(locale.pick(" ", ""))
     }
 }
@@ -102,7 +144,7 @@ impl OrderWords {
             OrderVerdict::Guaranteed => text.guaranteed(&order.group),
             OrderVerdict::OnlyThisTime => text.only_this_time(&order.group),
             OrderVerdict::NotGuaranteed => text.not_guaranteed(&order.group),
-            _ => text.not_checked(&order.group),
+            OrderVerdict::NotChecked => text.not_checked(&order.group),
         }
     }
 
@@ -122,10 +164,15 @@ impl OrderWords {
             FlawKind::ConcurrentListener => text.concurrent_listener(subject),
             FlawKind::UnorderedGroup => text.unordered_group(subject),
             FlawKind::QueuesChange => text.queues_change(subject),
+            FlawKind::UnreadQueues => text.unread_queues(subject),
             FlawKind::OffsetReset => text.offset_reset(subject),
             FlawKind::MixedClients => text.mixed_clients(subject),
             FlawKind::DifferentSubscriptions => text.different_subscriptions(subject),
-            _ => text.shared_client_id(subject),
+            FlawKind::SharedClientId => text.shared_client_id(subject),
+            FlawKind::NoRetry => text.no_retry(subject),
+            FlawKind::ShortInvisibleTime => text.short_invisible_time(subject),
+            FlawKind::DeadLetter => text.dead_letter(subject),
+            FlawKind::ExpiredInvisibleTime => text.expired_invisible_time(subject),
         }
     }
 
@@ -146,10 +193,37 @@ impl OrderWords {
             FlawKind::ConcurrentListener => advice.orderly_listener(subject),
             FlawKind::UnorderedGroup => advice.orderly_group(subject),
             FlawKind::QueuesChange => text.drain_first(subject),
+            FlawKind::UnreadQueues => text.read_all_queues(subject),
             FlawKind::OffsetReset => advice.no_reset(subject),
             FlawKind::MixedClients => text.use_one_client(subject),
             FlawKind::DifferentSubscriptions => text.subscribe_alike(subject),
-            _ => text.use_own_ids(subject),
+            FlawKind::SharedClientId => text.use_own_ids(subject),
+            FlawKind::NoRetry => text.allow_retries(subject),
+            FlawKind::ShortInvisibleTime | FlawKind::ExpiredInvisibleTime => {
+                text.spare_invisible_time(subject)
+            }
+            FlawKind::DeadLetter => text.check_previous(subject),
+        }
+    }
+
+    /// States a limit of a guarantee, and what happens beyond it.
+    pub fn limit(self, limit: &Limit) -> String {
+        let text = OrderText(self.0);
+        match limit {
+            Limit::CallTime { invisible_ms } => text.call_time(&self.0.span(*invisible_ms)),
+            Limit::Failures { count, harm: Harm::Repeated } => text.failures_repeat(*count),
+            Limit::Failures { count, .. } => text.failures_skip(*count),
+            Limit::Outage { broker } => text.outage(broker),
+            Limit::Resize { topic } => text.resize(topic),
+        }
+    }
+
+    fn failures(self, message: &str, count: u32) -> String {
+        let text = OrderText(self.0);
+        if count == 1 {
+            text.failure(message)
+        } else {
+            text.failures(message, count)
         }
     }
 
@@ -160,7 +234,7 @@ impl OrderWords {
             Unchecked::NoMessageGroup(series) => text.no_message_group(series),
             Unchecked::SeveralTopics(key) => text.several_topics(key),
             Unchecked::ScriptedConsumer(consumer) => text.scripted_consumer(consumer),
-            _ => text.no_pair().to_owned(),
+            Unchecked::NoPair => text.no_pair().to_owned(),
         }
     }
 
@@ -174,7 +248,7 @@ impl OrderWords {
         let slowdown = variation.slowdown.map(|slowdown| match slowdown {
             Slowdown::Send(ms) => text.slower_send(&earlier, &self.0.span(ms)),
             Slowdown::Call(ms) => text.slower_call(&earlier, &self.0.span(ms)),
-            _ => text.failure(&earlier),
+            Slowdown::Failures(count) => self.failures(&earlier, count),
         });
 
         match (closer, slowdown) {
@@ -192,7 +266,7 @@ impl OrderWords {
         let gap = variation.gap_ms.map(|ms| text.follows(&later, &self.0.span(ms), &earlier));
         let slowdown = variation.slowdown.map(|slowdown| match slowdown {
             Slowdown::Send(ms) | Slowdown::Call(ms) => text.takes(&earlier, &self.0.span(ms)),
-            _ => text.failure(&earlier),
+            Slowdown::Failures(count) => self.failures(&earlier, count),
         });
         Vec::from_iter(gap.into_iter().chain(slowdown)).join(self.0.pick(", ", "，"))
     }
@@ -201,7 +275,14 @@ impl OrderWords {
     pub fn counterexample(self, variation: &Variation) -> String {
         let later = variation.later.to_string();
         let earlier = variation.earlier.to_string();
-        OrderText(self.0).overtakes(&self.after_word(&self.variation(variation)), &later, &earlier)
+        let clause = self.after_word(&self.variation(variation));
+
+        let text = OrderText(self.0);
+        match variation.harm {
+            Harm::Overtaken => text.overtakes(&clause, &later, &earlier),
+            Harm::Skipped => text.skips(&clause, &later, &earlier),
+            Harm::Repeated => text.repeats(&clause),
+        }
     }
 
     /// Returns a clause with the space that Chinese needs between a word and a label.
@@ -231,8 +312,8 @@ impl OrderWords {
     /// Returns a paragraph for each consumer group whose order is not guaranteed, to follow a fault
     /// search that has found nothing.
     pub fn after_search(self, groups: &[GroupOrder]) -> Vec<String> {
-        let doubts = groups.iter().filter(|order| is_in_doubt(order));
-        doubts.map(|order| OrderReport::of(order, self.0).paragraph(self.0)).collect()
+        let doubts = OrderReport::all(groups, self.0, is_in_doubt);
+        doubts.iter().map(|report| report.paragraph(self.0)).collect()
     }
 }
 
@@ -249,6 +330,5 @@ fn is_lucky(order: &GroupOrder) -> bool {
 /// Returns the verdicts that a diagnosis states. Beside findings, only luck is worth the room.
 pub(crate) fn stated(diagnosis: &Diagnosis, order: &RunOrder, locale: Locale) -> Vec<OrderReport> {
     let has_room = diagnosis.findings.is_empty() && diagnosis.summary.sent > 0;
-    let shown = order.groups.iter().filter(|order| has_room || is_lucky(order));
-    shown.map(|order| OrderReport::of(order, locale)).collect()
+    OrderReport::all(&order.groups, locale, |order| has_room || is_lucky(order))
 }

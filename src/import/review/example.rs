@@ -1,7 +1,7 @@
 //! The smallest scenario that has one practice of the user's code and is otherwise faultless. Its
 //! guarantees decide whether the practice is safe, and it is also the lesson that shows the fault.
 
-use lockstep_analysis::guarantee::{verdicts, Promise};
+use lockstep_analysis::guarantee::verdicts;
 use lockstep_i18n::review::ExampleText;
 use lockstep_i18n::Locale;
 use lockstep_scenario::{format, load, play};
@@ -199,7 +199,7 @@ impl Examples {
             let is_needed =
                 |one| matches!(one, OrderStored | OrderHandled | NothingLost | Progress);
             let mut needed = verdicts(&session).into_iter().filter(|one| is_needed(one.guarantee));
-            needed.all(|verdict| verdict.promise == Promise::Given)
+            needed.all(|verdict| verdict.promise.is_given_by_design())
                 && !session
                     .facts()
                     .iter()

@@ -3,6 +3,7 @@
 
 use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
 use lockstep_scenario::play;
+use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 
@@ -25,7 +26,10 @@ fn a_message_that_goes_to_the_retry_topic_is_not_done() {
     let acknowledged = of(&session, Guarantee::OrderAcknowledged);
     assert_eq!(acknowledged.breaches, 0);
     let modern = of(&played("R25-modern"), Guarantee::OrderHandled);
-    assert_eq!((modern.promise, modern.breaches), (Promise::Given, 0));
+    assert_eq!(
+        (modern.promise, modern.breaches),
+        (Promise::NotGiven(Missing::NoDeadLetter(GroupId(0))), 0)
+    );
 }
 
 #[test]

@@ -134,6 +134,31 @@ at 3.5s p2 sends B1";
 }
 
 #[test]
+fn a_resize_without_a_pause_works_only_this_time() {
+    let source = "topic orders 4 queues
+group billing reads orders orderly, handles in 50ms
+producer p1 selects by hash
+consumer c1 in billing
+at 3s p1 sends 120 messages over 6 groups, 2 a second
+at 15s orders 8 queues";
+    let order = verdicts(source).remove(0);
+    assert_eq!(order.verdict, OrderVerdict::OnlyThisTime);
+    assert_eq!(order.flaws[0].kind, FlawKind::QueuesChange);
+}
+
+#[test]
+fn a_topic_with_unread_queues_has_no_guarantee() {
+    let source = "topic orders 4 read queues 8 write queues
+group billing reads orders orderly
+producer p1 selects by hash
+consumer c1 in billing
+at 3s p1 sends A1 A2";
+    let order = verdicts(source).remove(0);
+    assert_eq!(order.verdict, OrderVerdict::NotGuaranteed);
+    assert_eq!(order.flaws[0].kind, FlawKind::UnreadQueues);
+}
+
+#[test]
 fn a_resize_does_not_move_a_fixed_queue() {
     let source = design("more-queues").replace("selects by hash", "selects queue 0");
     assert_eq!(verdicts(&source)[0].verdict, OrderVerdict::Guaranteed);
@@ -168,10 +193,8 @@ fn the_list_of_guarantees_promises_no_order_to_any_of_these_designs() {
     let names = LUCKY.map(|(name, ..)| name).into_iter().chain(TIMED.map(|(name, _)| name));
     for name in names.chain(UNCHECKED) {
         let mut order = guarantees(&run(&design(name)));
-        order.retain(|one| {
-            matches!(one.guarantee, Guarantee::OrderStored | Guarantee::OrderHandled)
-        });
-        assert!(order.iter().any(|one| one.promise != Promise::Given), "{name}");
+        order.retain(|one| one.guarantee == Guarantee::OrderHandled);
+        assert_ne!(order[0].promise, Promise::Given, "{name}");
     }
 }
 
@@ -185,6 +208,22 @@ fn each_consumer_group_has_its_own_verdict_and_variation() {
     let found = audit.counterexample.as_ref().unwrap();
     assert!(found.source.contains("fails once, in audit"), "{}", found.source);
     assert_breaks(&source, "audit", found);
+}
+
+#[test]
+fn identical_consumer_groups_share_one_search() {
+    let group =
+        |name| format!("group {name} reads orders concurrent\nconsumer in-{name} in {name}\n");
+    let one = design("safe-classic") + &group("audit");
+    let three = one.clone() + &group("stock") + &group("mail");
+    let [mut one, mut three] = [check(&one), check(&three)];
+    assert!(one.advance(&|| false) && three.advance(&|| false));
+
+    assert_eq!(three.replays(), one.replays());
+    for order in &three.groups()[2..] {
+        assert_eq!(order.verdict, OrderVerdict::OnlyThisTime);
+        assert_eq!(order.same_as.as_deref(), Some("audit"));
+    }
 }
 
 #[test]

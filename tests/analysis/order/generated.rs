@@ -26,7 +26,8 @@ struct Send {
 }
 
 #[derive(Clone)]
-struct System {
+pub(super) struct System {
+    pub is_grpc: bool,
     declarations: String,
     sends: Vec<Send>,
     /// Listener rules, and consumers that join and leave.
@@ -43,7 +44,7 @@ fn errs(rng: &mut Rng) -> bool {
 }
 
 impl System {
-    fn generate(seed: u64) -> Self {
+    pub(super) fn generate(seed: u64) -> Self {
         let rng = &mut Rng::with_seed(seed);
         let is_grpc = rng.bool();
         let mut declarations = String::new();
@@ -86,7 +87,7 @@ impl System {
             1 => format!("at {at_ms}ms c1 crashes\nat 20s c9 joins billing {client}\n"),
             _ => String::new(),
         };
-        Self { declarations, sends: sends(rng, is_grpc), events }
+        Self { is_grpc, declarations, sends: sends(rng, is_grpc), events }
     }
 
     /// Returns the system with closer sends, a slower send, a slower call or a failure.
@@ -108,7 +109,16 @@ impl System {
         varied
     }
 
+    pub(super) fn first_label(&self) -> &str {
+        &self.sends[0].label
+    }
+
     fn source(&self) -> String {
+        self.open_source() + "run until 5m\n"
+    }
+
+    /// Returns its source without a `run until`.
+    pub(super) fn open_source(&self) -> String {
         let mut source = self.declarations.clone();
         let mut at_ms = 3_000;
         for Send { label, pause_ms, producer, options, travel_ms } in &self.sends {
@@ -119,7 +129,7 @@ impl System {
             )
             .unwrap();
         }
-        source + &self.events + "run until 5m\n"
+        source + &self.events
     }
 }
 

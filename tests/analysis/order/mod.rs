@@ -1,9 +1,11 @@
 //! The order verdict: guaranteed designs, lucky ones, and their counterexamples.
 
+mod defaults;
 mod designs;
 mod generated;
 mod goals;
 mod lessons;
+mod limits;
 
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::order::{Counterexample, GroupOrder};

@@ -61,3 +61,28 @@ test('Results gives the verdict, and plays the counterexample', async ({ page })
   await showView(page, 'Results');
   await expect(page.locator('#results')).toContainText('out of order');
 });
+
+test('a counterexample plays on its own consumer group, until the overtaking is seen', async ({ page }) => {
+  const source = `topic orders 2 queues
+group billing reads orders orderly, handles in 100ms
+group shipping reads orders concurrent, handles in 100ms
+producer p1 selects by hash
+consumer c1 in billing
+consumer c2 in shipping
+at 2s p1 sends A1 A2 every 1s`;
+  await openText(page, source, 0);
+  await showView(page, 'Results');
+  await button(page, 'Play the counterexample').click();
+
+  await expect(page.locator('.diagram')).toContainText('1 out of order', { timeout: 40_000 });
+});
+
+test('Results plays a limit of a guarantee', async ({ page }) => {
+  await openText(page, readFileSync(new URL('../../data/order/safe-push.scn', import.meta.url), 'utf8'), 0);
+  await showView(page, 'Results');
+  await expect(page.getByTestId('order')).toHaveAttribute('data-verdict', 'guaranteed');
+
+  await page.locator('[data-limit=failures]').getByRole('button', { name: 'Play it' }).click();
+  await showView(page, 'Results');
+  await expect(page.locator('#results')).toContainText('dead letter');
+});

@@ -35,7 +35,7 @@ impl Direction {
 /// this allows for n log n, which is 20 times, and for noise. Quadratic growth is 100 times.
 const MAX_GROWTH_WITH_GROUPS: f64 = 25.0;
 
-const DIRECTIONS: [Direction; 4] = [
+const DIRECTIONS: [Direction; 5] = [
     Direction {
         name: "dead letters",
         command: "diagnose",
@@ -56,6 +56,13 @@ const DIRECTIONS: [Direction; 4] = [
         size: 10,
         scenario: consumer_groups,
         max_growth: MAX_GROWTH_WITH_GROUPS,
+    },
+    Direction {
+        name: "lucky groups",
+        command: "diagnose",
+        size: 10,
+        scenario: lucky_groups,
+        max_growth: MAX_GROWTH,
     },
     Direction {
         name: "expectations",
@@ -136,6 +143,16 @@ fn consumer_groups(count: u32) -> String {
         let _ = writeln!(text, "consumer c{group} in g{group}");
     }
     text + "at 0 A2 fails always\nat 5s p1 sends A1..A20 B1..B20\nrun until 2m\n"
+}
+
+/// Every consumer group keeps the order by luck, and so needs a counterexample.
+fn lucky_groups(count: u32) -> String {
+    let mut text = HEAD.to_owned();
+    for group in 1..=count {
+        let _ = writeln!(text, "group g{group} reads orders concurrent, handles in 5ms");
+        let _ = writeln!(text, "consumer c{group} in g{group}");
+    }
+    text + "at 5s p1 sends A1..A100, every 1s\nrun until 2m\n"
 }
 
 /// One expectation for each message.

@@ -52,6 +52,66 @@ fn the_counterexample_is_a_scenario_whose_order_is_broken() {
 }
 
 #[test]
+fn the_list_of_guarantees_agrees_with_the_verdict() {
+    let folder = folder();
+    folder.write(
+        "broken.scn",
+        SAFE.replace("by hash", "by hash, async")
+            .replace("A1 A2", "A1, travel 1s\nat 3.1s p1 sends A2"),
+    );
+
+    for (file, expected) in
+        [("safe", json!([true, 0])), ("lucky", json!([false, 0])), ("broken", json!([false, 1]))]
+    {
+        let result = folder.run(&format!("diagnose --json --guarantees {file}.scn")).result();
+        let mut all = result["guarantees"].as_array().unwrap().iter();
+        let order = all.find(|one| one["code"] == "processing-order").unwrap();
+        assert_eq!(json!([order["guaranteed"], order["violations"]]), expected, "{file}");
+    }
+}
+
+#[test]
+fn a_short_wait_behind_a_batch_is_no_finding() {
+    let source = "topic orders 1 queue
+group billing reads orders orderly, handles in 20ms, batch 10
+producer p1 selects by hash
+consumer c1 in billing
+at 3s p1 sends A1..A20 B1..B5";
+    Folder::new(&[("a.scn", source)]).run("diagnose a.scn").exits(0);
+}
+
+#[test]
+fn identical_consumer_groups_are_stated_once() {
+    let folder = folder();
+    folder.write(
+        "two.scn",
+        format!("{SAFE}group audit reads orders orderly, handles in 1s\nconsumer c2 in audit\n"),
+    );
+
+    let text = folder.run("diagnose two.scn").exits(0).out;
+    assert_eq!(text.matches("Order is guaranteed").count(), 1, "{text}");
+    assert_contains(&text, "The same holds for audit");
+}
+
+#[test]
+fn a_guarantee_has_its_limits_in_the_text_and_as_scenarios() {
+    let folder = folder();
+    folder.write("limited.scn", SAFE.replace("1s\n", "1s, max-reconsume-times 2\n"));
+    let text = folder.run("diagnose limited.scn").exits(0).out;
+
+    let result = folder.run("diagnose --json --cross-limits limited.scn").exits(0).result();
+    let limits = &result["order"][0]["limits"];
+    assert_eq!(column(limits, "code"), json!(["failures", "resize"]));
+    assert_eq!(column(limits, "value"), json!([3, "orders"]));
+
+    for limit in limits.as_array().unwrap() {
+        assert_contains(&text, limit["text"].as_str().unwrap());
+        folder.write("crossed.scn", limit["source"].as_str().unwrap());
+        folder.run("diagnose crossed.scn").exits(1);
+    }
+}
+
+#[test]
 fn only_a_guarantee_passes_fail_on_not_guaranteed() {
     let folder = folder();
     for (file, code) in [("safe.scn", 0), ("lucky.scn", 1), ("single.scn", 1)] {

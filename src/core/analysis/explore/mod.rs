@@ -28,7 +28,7 @@ pub use options::{FaultKind, Goal, Options};
 use run::{Hit, Runner, Verdict};
 use targets::Targets;
 
-use crate::guarantee::{verdicts, Promise};
+use crate::guarantee::verdicts;
 
 /// A search for fault schedules that break a guarantee of one scenario.
 pub struct Search {
@@ -150,7 +150,7 @@ fn unpromised(program: &Program, goals: &[Goal]) -> Vec<(Goal, String)> {
     let session = play(program);
     let shared = &session.world().shared;
     let all = verdicts(&session).into_iter().filter_map(|verdict| {
-        let (group, is_given) = (verdict.group?, verdict.promise == Promise::Given);
+        let (group, is_given) = (verdict.group?, verdict.promise.is_given_by_design());
         let (goal, is_promised) = match verdict.guarantee {
             Guarantee::OrderHandled => (Goal::Order, is_given),
             Guarantee::OneOwner => (Goal::OneOwner, is_given),

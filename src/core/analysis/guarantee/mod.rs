@@ -5,7 +5,6 @@
 //! lost (storage, delivery, acknowledgement), lost messages and redeliveries. A guarantee that the
 //! configuration does not provide is reported as such, with the missing precondition.
 
-mod config_history;
 mod preconditions;
 
 use lockstep_sim::base::ids::{GroupId, Ms};
@@ -13,9 +12,10 @@ use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::{second_call, Violation, ViolationKind};
 use lockstep_sim::monitor::tracker::{Block, Breach, Duplicates};
 use lockstep_sim::session::Session;
-use preconditions::Promises;
-pub use preconditions::{can_await_termination, Missing, Promise};
-pub(crate) use preconditions::{resets, resized_topics, unordered_reading};
+pub use preconditions::{can_await_termination, Promise};
+
+pub use crate::conditions::Missing;
+use crate::conditions::{Scope, Table};
 
 /// The status of one guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,8 +45,8 @@ impl Verdict {
     }
 }
 
-/// Returns the status of all guarantees at a session's current event. This scans every command and
-/// queue, so do not call it on every frame.
+/// Returns the status of all guarantees at a session's current event. This scans every fact and
+/// message, so do not call it on every frame.
 pub fn verdicts(session: &Session) -> Vec<Verdict> {
     verdicts_at(session, session.world().now_ms())
 }
@@ -55,12 +55,17 @@ pub fn verdicts(session: &Session) -> Vec<Verdict> {
 /// up to that time.
 pub fn verdicts_at(session: &Session, now_ms: Ms) -> Vec<Verdict> {
     let now_ms = now_ms.max(session.world().now_ms());
-    let promises = Promises::of(session);
-    let groups = (0..session.world().shared.names.groups.len() as u16).map(GroupId);
-    let mut verdicts = vec![verdict((session, now_ms), &promises, Guarantee::OrderStored, None)];
-    for group in groups {
-        let own = Guarantee::ALL.into_iter().filter(|g| !g.is_of_topic());
-        verdicts.extend(own.map(|of| verdict((session, now_ms), &promises, of, Some(group))));
+    let table = Table::of(session);
+    let run = (session, now_ms);
+
+    let mut verdicts =
+        vec![verdict(run, Guarantee::OrderStored, None, table.missing_for_storage())];
+    for group in (0..session.world().shared.names.groups.len() as u16).map(GroupId) {
+        let order = table.conditions(group, &Scope::Run);
+        for guarantee in Guarantee::ALL.into_iter().filter(|one| !one.is_of_topic()) {
+            let missing = preconditions::missing(session, guarantee, group, &order);
+            verdicts.push(verdict(run, guarantee, Some(group), missing));
+        }
     }
     verdicts
 }
@@ -68,9 +73,9 @@ pub fn verdicts_at(session: &Session, now_ms: Ms) -> Vec<Verdict> {
 /// Returns the status of one guarantee.
 fn verdict(
     (session, now_ms): (&Session, Ms),
-    promises: &Promises<'_>,
     guarantee: Guarantee,
     group: Option<GroupId>,
+    missing: Option<Missing>,
 ) -> Verdict {
     let watched = session.watch();
     let breaches: Vec<Breach> = match guarantee {
@@ -93,7 +98,7 @@ fn verdict(
     Verdict {
         guarantee,
         group,
-        promise: promises.promise(guarantee, group),
+        promise: Promise::unless(missing),
         breaches: breaches.len() as u32,
         first: breaches.first().copied(),
         duplicates,

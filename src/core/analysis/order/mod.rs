@@ -1,17 +1,13 @@
 //! The order verdict of each consumer group: whether its order is guaranteed, or kept by luck.
 //!
-//! `conditions` tests RocketMQ's conditions on each two consecutive messages of a message group.
-//! Only where one fails, `search` replays ordinary variations of the run until a message overtakes
-//! an earlier one. An unrestricted search would accuse correct designs, because a scenario cannot
-//! say that one send waits for another.
+//! Only where a condition of ordered messaging fails, `search` replays ordinary variations of the
+//! run until one breaks the order. An unrestricted search would accuse correct designs, because a
+//! scenario cannot say that one send waits for another.
 //!
 //! A variation is *ordinary* if it causes no timeout, dead letter or loss. A guarantee covers those
-//! variations, but not expired leases or a change of the queue count.
+//! variations, and states the nearest [`Limit`]s beyond them.
 
-mod conditions;
-mod flaw;
-mod pairs;
-mod scope;
+mod crossing;
 mod search;
 mod timing;
 mod variation;
@@ -19,13 +15,17 @@ mod variation;
 use std::collections::BTreeSet;
 
 use lockstep_scenario::Condition;
-use lockstep_sim::base::ids::{GroupId, SeriesId};
+use lockstep_sim::base::ids::{GroupId, SeriesId, TopicId};
 use lockstep_sim::processed::Processed;
+use lockstep_sim::protocol::pop::GrpcKind;
+use lockstep_sim::protocol::property::ListenerOptions;
+use lockstep_sim::runtime::names::Group;
 use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
 
-use conditions::Conditions;
-pub use flaw::{Flaw, FlawKind, Link, Unchecked};
-use scope::Scope;
+use crate::conditions::{subscriptions, Conditions, Scope, Table};
+pub use crate::conditions::{Flaw, FlawKind, Harm, Limit, Link, Unchecked};
+pub use crossing::{cross_limit, Playback};
 use search::Search;
 pub use variation::{Counterexample, Slowdown, Variation};
 
@@ -68,8 +68,12 @@ pub struct GroupOrder {
     pub flaws: Vec<Flaw>,
     /// The reason why some messages were not checked.
     pub unchecked: Option<Unchecked>,
-    /// Present if the verdict is [`OrderVerdict::OnlyThisTime`].
+    /// Present if the verdict is [`OrderVerdict::OnlyThisTime`], except with `same_as`.
     pub counterexample: Option<Counterexample>,
+    /// The limits of a guarantee, nearest first.
+    pub limits: Vec<Limit>,
+    /// The name of an earlier, identical consumer group, whose verdict this is.
+    pub same_as: Option<String>,
 }
 
 impl GroupOrder {
@@ -79,6 +83,30 @@ impl GroupOrder {
         OrderCheck::new(session, &Processed::of(session), source).finish()
     }
 
+    fn before_search(world: &World, group: GroupId, found: &Conditions, is_broken: bool) -> Self {
+        let flaws = if found.has_pair() { found.flaws(&world.shared.names) } else { Vec::new() };
+        let verdict = if is_broken {
+            OrderVerdict::Broken
+        } else if !flaws.is_empty() {
+            OrderVerdict::NotGuaranteed
+        } else if found.unchecked.is_some() {
+            OrderVerdict::NotChecked
+        } else {
+            OrderVerdict::Guaranteed
+        };
+
+        let limits = found.limits.iter().filter(|_| verdict == OrderVerdict::Guaranteed);
+        Self {
+            group: world.shared.group(group).name.clone(),
+            verdict,
+            flaws,
+            unchecked: found.unchecked.clone(),
+            counterexample: None,
+            limits: limits.map(|case| case.limit.clone()).collect(),
+            same_as: None,
+        }
+    }
+
     /// Whether the order rests on luck. A delay, a commit or a resize can be timed on purpose, so it
     /// counts only with a counterexample.
     pub fn is_lucky(&self) -> bool {
@@ -86,7 +114,48 @@ impl GroupOrder {
             let is_timed = matches!(flaw.kind, FlawKind::Delay | FlawKind::Transactions);
             flaw.kind.link().is_some() && !is_timed
         };
-        self.counterexample.is_some() || self.flaws.iter().any(is_design_fault)
+        self.verdict == OrderVerdict::OnlyThisTime || self.flaws.iter().any(is_design_fault)
+    }
+}
+
+/// What decides the verdict of a consumer group, without its name.
+#[derive(PartialEq)]
+struct Design {
+    settings: Group,
+    listener: ListenerOptions,
+    is_broadcasting: bool,
+    /// The kind of each member; `None` for a 4.x consumer.
+    members: Vec<Option<GrpcKind>>,
+    verdict: OrderVerdict,
+    flaws: Vec<FlawKind>,
+    unchecked: Option<Unchecked>,
+}
+
+impl Design {
+    fn of(world: &World, group: GroupId, order: &GroupOrder) -> Self {
+        let names = &world.shared.names;
+        let members = world.clients.iter().filter(|process| process.group() == group);
+        let declared = world.shared.group(group);
+
+        let mut subscriptions = subscriptions(world, group);
+        subscriptions.retain(|one| one.topic != declared.retry_topic);
+        let settings = Group {
+            name: String::new(),
+            subscriptions,
+            retry_topic: TopicId(0),
+            dead_letter_topic: TopicId(0),
+            ..declared.clone()
+        };
+
+        Self {
+            settings,
+            listener: names.listener_options(group),
+            is_broadcasting: names.group_broadcasts(group),
+            members: members.map(|process| Some(process.grpc()?.kind)).collect(),
+            verdict: order.verdict,
+            flaws: order.flaws.iter().map(|flaw| flaw.kind).collect(),
+            unchecked: order.unchecked.clone(),
+        }
     }
 }
 
@@ -101,13 +170,20 @@ pub struct WeakLinks {
 }
 
 impl WeakLinks {
-    /// Tests the conditions at a session's current event, without any replay.
-    pub fn of(session: &Session, group: GroupId) -> Self {
-        let Conditions { mut flaws, is_sound, .. } = Conditions::of(session, group, &Scope::Run);
-        flaws.retain(|flaw| flaw.kind.link().is_some());
+    /// Tests the conditions of each consumer group at a session's current event, without any replay.
+    pub fn all(session: &Session) -> Vec<Self> {
+        let names = &session.world().shared.names;
+        let table = Table::of(session);
 
-        let sound = is_sound.into_iter().filter(|(_, is_sound)| *is_sound);
-        Self { flaws, sound: sound.map(|(key, _)| key).collect() }
+        let of_group = |index| {
+            let conditions = table.conditions(GroupId(index), &Scope::Run);
+            let mut flaws = conditions.flaws(names);
+            flaws.retain(|flaw| flaw.kind.link().is_some());
+
+            let sound = conditions.is_sound.into_iter().filter(|(_, is_sound)| *is_sound);
+            Self { flaws, sound: sound.map(|(key, _)| key).collect() }
+        };
+        (0..names.groups.len() as u16).map(of_group).collect()
     }
 
     /// Whether one of the flaws may affect a message group.
@@ -134,25 +210,30 @@ impl OrderCheck {
     /// Tests the conditions at a session's current event. `processed` must be up to date with the
     /// session, and `source` is its scenario.
     pub fn new(session: &Session, processed: &Processed, source: &str) -> Self {
-        let is_broken = |group| {
-            let rows = processed.rows(session.world(), group, 0);
-            rows.iter().any(|row| !row.disorder.is_empty())
-        };
-        Self::within(session, source, &Scope::Run, is_broken)
+        Self::within(session, source, &Scope::Run, Some(processed))
+    }
+
+    /// Like [`Self::new`], for the consumer group with this name alone.
+    pub fn of_group(session: &Session, processed: &Processed, source: &str, name: &str) -> Self {
+        Self::within(session, source, &Scope::Group(name.to_owned()), Some(processed))
     }
 
     /// Checks only the messages whose order a goal asks for, in a run that has reached the goal.
     /// There are no verdicts if it asks for no order.
     pub fn for_goal(session: &Session, source: &str, goal: &Condition) -> Self {
-        Self::within(session, source, &Scope::of_goal(goal), |_| false)
+        Self::within(session, source, &Scope::of_goal(goal), None)
     }
 
+    /// Without `processed`, the run counts as being in order.
     fn within(
         session: &Session,
         source: &str,
         scope: &Scope,
-        is_broken: impl Fn(GroupId) -> bool,
+        processed: Option<&Processed>,
     ) -> Self {
+        let world = session.world();
+        let names = &world.shared.names;
+        let table = Table::of(session);
         let mut check = Self {
             groups: Vec::new(),
             searches: Vec::new(),
@@ -160,33 +241,37 @@ impl OrderCheck {
             replays: 0,
         };
 
-        for (index, declared) in session.world().shared.names.groups.iter().enumerate() {
+        let mut designs: Vec<(Design, usize)> = Vec::new();
+        for (index, declared) in names.groups.iter().enumerate() {
             let group = GroupId(index as u16);
             if !scope.has_group(&declared.name) {
                 continue;
             }
 
-            let conditions = Conditions::of(session, group, scope);
-            let mut verdict =
-                if is_broken(group) { OrderVerdict::Broken } else { conditions.verdict() };
-            if verdict == OrderVerdict::NotGuaranteed {
-                let search = Search::new(session, source, group, &conditions.suspects);
-                if search.is_broken {
-                    verdict = OrderVerdict::Broken;
-                } else {
-                    check.searches.push((check.groups.len(), search));
-                }
+            let conditions = table.conditions(group, scope);
+            let rows = processed.map(|processed| processed.rows(world, group, 0));
+            let is_broken = rows.iter().flatten().any(|row| !row.disorder.is_empty());
+            let mut order = GroupOrder::before_search(world, group, &conditions, is_broken);
+
+            let design = Design::of(world, group, &order);
+            if let Some((_, first)) = designs.iter().find(|(known, _)| *known == design) {
+                let first = &check.groups[*first];
+                order.verdict = first.verdict;
+                order.limits.clone_from(&first.limits);
+                order.same_as = Some(first.group.clone());
+                check.groups.push(order);
+                continue;
             }
 
-            let has_pair = conditions.has_pair();
-            let Conditions { flaws, unchecked, .. } = conditions;
-            check.groups.push(GroupOrder {
-                group: declared.name.clone(),
-                verdict,
-                flaws: if has_pair { flaws } else { Vec::new() },
-                unchecked,
-                counterexample: None,
-            });
+            if order.verdict == OrderVerdict::NotGuaranteed {
+                let mut near = conditions.limits;
+                near.retain(|case| case.missing_room(group).is_some());
+
+                let search = Search::new(session, source, group, &conditions.suspects, &near);
+                check.searches.push((check.groups.len(), search));
+            }
+            designs.push((design, check.groups.len()));
+            check.groups.push(order);
         }
 
         check.searches.reverse();
@@ -206,10 +291,16 @@ impl OrderCheck {
             self.replays += search.replays;
             if let Some(found) = search.found.take() {
                 let order = &mut self.groups[*index];
-                order.verdict = OrderVerdict::OnlyThisTime;
                 order.flaws.retain(|flaw| *flaw != found.flaw);
                 order.flaws.insert(0, found.flaw.clone());
                 order.counterexample = Some(found);
+
+                let name = order.group.clone();
+                for order in &mut self.groups {
+                    if *order.same_as.as_ref().unwrap_or(&order.group) == name {
+                        order.verdict = OrderVerdict::OnlyThisTime;
+                    }
+                }
             }
             self.searches.pop();
         }

@@ -7,14 +7,13 @@ use lockstep_scenario::{load, Program};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, MsgId, Party, TopicId};
 use lockstep_sim::processed::{Processed, Tally};
-use lockstep_sim::protocol::command::Label;
+use lockstep_sim::protocol::command::{Label, MAX_TIME_MS};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
-use super::conditions::Suspect;
-use super::pairs::Pair;
 use super::timing::{Incidents, Timings};
-use super::{Counterexample, Flaw, Link, Slowdown, Variation};
+use super::{Counterexample, Slowdown, Variation};
+use crate::conditions::{Crossing, Flaw, FlawKind, Harm, LimitCase, Link, Pair, Suspect};
 use crate::counterfactual::with_change;
 
 /// The number of pairs that are tried for each link: those whose sends are closest.
@@ -30,9 +29,11 @@ const MAX_CALL_MS: Ms = 30_000;
 /// A replay waits this much longer for its pair than the original run, which covers a first retry.
 const PATIENCE_MS: Ms = 90_000;
 /// A replay goes on for this long after its pair, so that a rejected ack shows.
-const SETTLING_MS: Ms = 1_000;
+pub(super) const SETTLING_MS: Ms = 1_000;
 /// The events that one step simulates.
 const EVENTS_PER_STEP: u32 = 500;
+
+const ONE_FAILURE: Slowdown = Slowdown::Failures(1);
 
 /// A variation to try.
 #[derive(Clone)]
@@ -52,16 +53,23 @@ pub(super) struct Search {
     original: Incidents,
     candidates: VecDeque<Candidate>,
     replay: Option<Replay>,
-    /// Whether a message has overtaken one of another series, which the counts of disorder miss.
-    pub is_broken: bool,
     pub replays: usize,
     pub found: Option<Counterexample>,
 }
 
 impl Search {
-    pub(super) fn new(run: &Session, source: &str, group: GroupId, suspects: &[Suspect]) -> Self {
+    /// Tries the variations of the `suspects`, and then those that cross the `limits`.
+    pub(super) fn new(
+        run: &Session,
+        source: &str,
+        group: GroupId,
+        suspects: &[Suspect],
+        limits: &[LimitCase],
+    ) -> Self {
         let world = run.world();
-        let timings = Timings::of(run, group, suspects.iter().flat_map(|(pair, _)| *pair));
+        let pairs =
+            suspects.iter().map(|(pair, _)| *pair).chain(limits.iter().map(|case| case.pair));
+        let timings = Timings::of(run, group, pairs.flatten());
         let gap_ms = |pair: &Pair| {
             let [earlier, later] = pair.map(|msg| world.shared.message(msg).built_ms);
             later - earlier
@@ -71,13 +79,6 @@ impl Search {
             let [earlier_ms, later_ms] = pair.map(|msg| timings.get(msg).processed_ms);
             Some(earlier_ms? <= later_ms?)
         };
-
-        // A delay reorders on purpose.
-        let is_broken = suspects.iter().any(|(pair, _)| {
-            let [earlier, later] = pair.map(|msg| world.shared.message(msg));
-            let is_delayed = earlier.delay_level > 0 || earlier.timer_delay_ms > 0;
-            earlier.series != later.series && !is_delayed && is_in_order(pair) == Some(false)
-        });
 
         let mut ordered = suspects.to_vec();
         ordered.retain(|(pair, _)| is_in_order(pair) == Some(true));
@@ -90,21 +91,23 @@ impl Search {
             let mut unchanged = Candidate::unchanged(world, group, *pair, flaw, &timings);
             singles.extend(unchanged.with_slowdowns(world, *pair, &timings));
 
-            if gap_ms(pair) > CLOSER_MS {
+            if gap_ms(pair) > CLOSER_MS && flaw.kind.link().is_some() {
                 unchanged.variation.gap_ms = Some(CLOSER_MS);
                 closer.push(unchanged);
             }
         }
-        singles.order_by_key(|one| one.variation.slowdown == Some(Slowdown::Failure));
+        singles.order_by_key(|one| one.variation.slowdown == Some(ONE_FAILURE));
+        let uncrossed = limits.iter().filter(|case| is_in_order(&case.pair) == Some(true));
+        let crossings =
+            uncrossed.filter_map(|case| Candidate::crossing(world, group, case, &timings));
 
         Self {
             source: source.to_owned(),
             program: None,
             group,
             original: Incidents::of(run),
-            candidates: singles.into_iter().chain(closer).collect(),
+            candidates: singles.into_iter().chain(closer).chain(crossings).collect(),
             replay: None,
-            is_broken,
             replays: 0,
             found: None,
         }
@@ -188,6 +191,7 @@ impl Candidate {
         let variation = Variation {
             earlier: shared.label(pair[0]),
             later: shared.label(pair[1]),
+            harm: Harm::Overtaken,
             gap_ms: None,
             slowdown: None,
             from_ms: messages[0].built_ms,
@@ -200,12 +204,40 @@ impl Candidate {
         Self { flaw: flaw.clone(), variation, topic: messages[0].topic, calls }
     }
 
+    /// Returns the candidate that crosses a limit of the listener.
+    fn crossing(
+        world: &World,
+        group: GroupId,
+        case: &LimitCase,
+        timings: &Timings,
+    ) -> Option<Self> {
+        let slowdown = match case.crossing {
+            Crossing::LongerCall(spare_ms) => {
+                let own = timings.get(case.pair[0]);
+                Slowdown::Call(beyond(own.processed_ms? - own.started_ms? + spare_ms, SEND_STEP_MS))
+            }
+            Crossing::Failures(count) => Slowdown::Failures(count),
+            Crossing::Crash | Crossing::Queues(_) => return None,
+        };
+
+        let harm = case.limit.harm();
+        let kind =
+            if harm == Harm::Repeated { FlawKind::ShortInvisibleTime } else { FlawKind::NoRetry };
+        let flaw = Flaw { kind, subject: world.shared.group(group).name.clone() };
+
+        let mut candidate = Self::unchanged(world, group, case.pair, &flaw, timings);
+        candidate.variation.harm = harm;
+        candidate.variation.slowdown = Some(slowdown);
+        candidate.variation.until_ms = MAX_TIME_MS;
+        Some(candidate)
+    }
+
     /// Returns the candidates that add a slowdown at the flaw's link to a run with these timings.
     fn with_slowdowns(&self, world: &World, pair: Pair, timings: &Timings) -> Vec<Self> {
         let slowdowns = if self.flaw.kind.link() == Some(Link::Producer) {
             vec![self.slower_send(world, pair, timings)]
         } else {
-            vec![slower_call(pair, timings), Some(Slowdown::Failure)]
+            vec![slower_call(pair, timings), Some(ONE_FAILURE)]
         };
 
         let with = |slowdown| {
@@ -244,6 +276,16 @@ fn beyond(ms: Ms, step_ms: Ms) -> Ms {
     (ms + step_ms / 2 + step_ms - 1) / step_ms * step_ms
 }
 
+/// Returns the time from which it is known whether a pair has suffered a harm.
+fn outcome_ms(harm: Harm, pair: Pair, timings: &Timings) -> Option<Ms> {
+    let [earlier, later] = pair.map(|msg| timings.get(msg));
+    match harm {
+        Harm::Overtaken => Some(earlier.processed_ms?.max(later.processed_ms?)),
+        Harm::Skipped => later.processed_ms.or(later.dead_ms),
+        Harm::Repeated => timings.expired_ms,
+    }
+}
+
 /// A run with a candidate's variation.
 struct Replay {
     candidate: Candidate,
@@ -263,7 +305,7 @@ impl Replay {
         Self { candidate, session, group, source, watched: None, found: [None; 2], searched: 0 }
     }
 
-    /// Simulates some events. Returns true at the end, which moves up once the pair is processed.
+    /// Simulates some events. Returns true at the end, which moves up once the outcome is known.
     fn advance(&mut self) -> bool {
         for _ in 0..EVENTS_PER_STEP {
             let until_ms = self.candidate.variation.until_ms;
@@ -279,9 +321,9 @@ impl Replay {
             };
             timings.read(self.session.world(), &self.session.facts()[read..]);
 
-            if let [Some(first), Some(second)] = pair.map(|msg| timings.get(msg).processed_ms) {
-                let end_ms = beyond(first.max(second) + SETTLING_MS, CALL_STEP_MS);
-                self.candidate.variation.until_ms = end_ms;
+            let variation = &mut self.candidate.variation;
+            if let Some(at_ms) = outcome_ms(variation.harm, *pair, timings) {
+                variation.until_ms = beyond(at_ms + SETTLING_MS, CALL_STEP_MS);
             }
         }
         false
@@ -311,19 +353,33 @@ impl Replay {
         }
     }
 
-    /// Whether the later message was processed first, and the variation was ordinary.
+    /// Whether the variation has done its harm.
     fn breaks_order(&self, original: &Incidents) -> bool {
-        let Some(([earlier, later], timings)) = &self.watched else { return false };
+        let Some((pair, timings)) = &self.watched else { return false };
+        let harm = self.candidate.variation.harm;
+        let Some(outcome_ms) = outcome_ms(harm, *pair, timings) else { return false };
+
+        match harm {
+            Harm::Overtaken => self.is_overtaken(*pair, timings, original),
+            Harm::Skipped => timings.get(pair[0]).processed_ms.is_none_or(|ms| ms > outcome_ms),
+            Harm::Repeated => outcome_ms > self.candidate.variation.from_ms,
+        }
+    }
+
+    /// Whether the later message was processed first, and the variation was ordinary.
+    fn is_overtaken(
+        &self,
+        [earlier, later]: Pair,
+        timings: &Timings,
+        original: &Incidents,
+    ) -> bool {
         let variation = &self.candidate.variation;
-        let own = timings.get(*earlier);
-        let is_reversed = match (own.processed_ms, timings.get(*later).processed_ms) {
-            (Some(earlier_ms), Some(later_ms)) => later_ms < earlier_ms,
-            _ => false,
-        };
+        let own = timings.get(earlier);
+        let is_reversed = timings.get(later).processed_ms < own.processed_ms;
 
         // A call that outlasts its invisible time is delivered again.
         let is_redelivered =
-            variation.slowdown != Some(Slowdown::Failure) && own.calls > self.candidate.calls;
+            variation.slowdown != Some(ONE_FAILURE) && own.calls > self.candidate.calls;
         if !is_reversed
             || is_redelivered
             || Incidents::of(&self.session).exceed(original, variation.until_ms)
@@ -335,7 +391,7 @@ impl Replay {
         let tallies = Tally::all(&Processed::of(&self.session), self.session.world());
         let own = tallies.iter().filter(|tally| tally.group == self.group);
         let mut disorder = own.flat_map(|tally| &tally.disorder);
-        disorder.any(|(msg, disorder)| msg == earlier && disorder.overtaken > 0)
+        disorder.any(|(msg, disorder)| *msg == earlier && disorder.overtaken > 0)
     }
 
     /// Returns the variations that add a slowdown to closer sends.

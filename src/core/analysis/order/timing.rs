@@ -9,6 +9,8 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
+use crate::conditions::Expiries;
+
 /// The way of one message to one consumer group.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Timing {
@@ -17,6 +19,10 @@ pub(super) struct Timing {
     pub started_ms: Option<Ms>,
     /// The end of its first successful call.
     pub processed_ms: Option<Ms>,
+    /// The end of its last successful call.
+    pub last_processed_ms: Option<Ms>,
+    /// The time at which it became a dead letter.
+    pub dead_ms: Option<Ms>,
     pub calls: usize,
 }
 
@@ -24,20 +30,29 @@ pub(super) struct Timing {
 pub(super) struct Timings {
     group: GroupId,
     by_message: BTreeMap<MsgId, Timing>,
+    expiries: Expiries,
+    /// The first time at which an invisible time of the consumer group is seen to have expired.
+    pub expired_ms: Option<Ms>,
 }
 
 impl Timings {
     pub(super) fn of(session: &Session, group: GroupId, all: impl Iterator<Item = MsgId>) -> Self {
         let by_message = all.map(|msg| (msg, Timing::default())).collect();
-        let mut timings = Self { group, by_message };
+        let mut timings =
+            Self { group, by_message, expiries: Expiries::default(), expired_ms: None };
         timings.read(session.world(), session.facts());
         timings
     }
 
     pub(super) fn read(&mut self, world: &World, facts: &[FactRecord]) {
-        for &FactRecord { at_ms, fact, .. } in facts {
+        for record @ &FactRecord { at_ms, fact, .. } in facts {
+            if self.expiries.read(world, self.group, record).is_some() {
+                self.expired_ms.get_or_insert(at_ms);
+            }
+
             let (msg, client) = match fact {
                 Fact::MessageStored { msg, .. } => (msg, None),
+                Fact::DeadLettered { msg, group, .. } if group == self.group => (msg, None),
                 Fact::HandlingStarted { msg, client, .. }
                 | Fact::HandlingEnded { msg, client, .. } => (msg, Some(client)),
                 _ => continue,
@@ -55,7 +70,9 @@ impl Timings {
                 }
                 Fact::HandlingEnded { outcome: Outcome::Success | Outcome::Commit, .. } => {
                     timing.processed_ms = timing.processed_ms.or(Some(at_ms));
+                    timing.last_processed_ms = Some(at_ms);
                 }
+                Fact::DeadLettered { .. } => timing.dead_ms = Some(at_ms),
                 _ => {}
             }
         }

@@ -6,11 +6,10 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule, Label, MessageSpec};
 use lockstep_sim::protocol::pop::PopCommand;
 
-use super::conditions::SendCommand;
-use super::Flaw;
+use crate::conditions::{Flaw, Harm, SendCommand};
 use crate::counterfactual::{source_with_change, Change};
 
-/// A variation of a run in which a message overtakes an earlier one, verified by a replay.
+/// A variation of a run that breaks its order, verified by a replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counterexample {
     /// The condition whose failure allows it.
@@ -24,17 +23,19 @@ pub struct Counterexample {
 /// A change to the timing of two messages of one message group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Variation {
-    /// The message that is overtaken.
+    /// The message that is held up.
     pub earlier: Label,
-    /// The message that overtakes it.
+    /// The next message of its message group.
     pub later: Label,
+    /// What happens to the two.
+    pub harm: Harm,
     /// The time between their sends, if the later one is sent sooner.
     pub gap_ms: Option<Ms>,
     /// The way in which the earlier message is held up, if it is.
     pub slowdown: Option<Slowdown>,
     /// The time at which the earlier message is sent.
     pub from_ms: Ms,
-    /// The time by which the varied run has processed both.
+    /// The time by which the varied run has done its harm.
     pub until_ms: Ms,
     /// The producers of the two messages.
     pub producers: [String; 2],
@@ -51,8 +52,8 @@ pub enum Slowdown {
     Send(Ms),
     /// Its first listener call takes this long.
     Call(Ms),
-    /// Its first listener call fails.
-    Failure,
+    /// Its first listener calls fail, this many of them.
+    Failures(u32),
 }
 
 /// Returns the changes of one part of a variation, for a journal that has the parts before it.
@@ -94,12 +95,12 @@ impl Variation {
     fn hold_up(&self, journal: &[(Ms, Command)]) -> Option<Vec<Change>> {
         let place = Place::of(journal, &self.earlier, &self.producers[0]);
         let at_ms = place.map_or(self.from_ms, |place| place.at_ms);
-        let rule = |outcome, handle_ms| {
+        let rule = |count, outcome, handle_ms| {
             let rule = HandlerRule {
                 group: self.group.clone(),
                 client: None,
                 label: Some(self.earlier.clone()),
-                attempts: Attempts::First(1),
+                attempts: Attempts::First(count),
                 outcome,
                 handle_ms,
             };
@@ -108,8 +109,8 @@ impl Variation {
 
         Some(match (self.slowdown, place) {
             (None, _) => Vec::new(),
-            (Some(Slowdown::Call(ms)), _) => rule(None, Some(ms)),
-            (Some(Slowdown::Failure), _) => rule(Some(Outcome::Later), None),
+            (Some(Slowdown::Call(ms)), _) => rule(1, None, Some(ms)),
+            (Some(Slowdown::Failures(count)), _) => rule(count, Some(Outcome::Later), None),
             (Some(Slowdown::Send(ms)), Some(place)) => {
                 let mut command = journal[place.index as usize].1.clone();
                 messages_mut(&mut command)[place.position].travel_ms = ms;

@@ -63,6 +63,9 @@ impl Doubt {
         match (flaw.kind, flaw.kind.link()) {
             (FlawKind::ConcurrentListener, _) => text.listener_lets(later, earlier),
             (FlawKind::UnorderedGroup, _) => text.group_lets(later, earlier),
+            (FlawKind::NoRetry | FlawKind::ShortInvisibleTime, _) => {
+                OrderWords(locale).counterexample(found)
+            }
             (FlawKind::Delay, _) => text.delay_lets(later, earlier),
             (_, Some(Link::Producer)) => text.senders_let(later, earlier),
             _ => text.queues_let(later, earlier),
@@ -95,8 +98,7 @@ pub(crate) enum RowMark {
 impl OrderMarks {
     /// Marks the links of a run that have no guarantee.
     pub(crate) fn of(session: &Session) -> Self {
-        let groups = (0..session.world().shared.names.groups.len() as u16).map(GroupId);
-        let all = groups.map(|group| (group, WeakLinks::of(session, group)));
+        let all = (0..).map(GroupId).zip(WeakLinks::all(session));
         Self { weak: all.filter(|(_, weak)| !weak.flaws.is_empty()).collect(), rows: RowMark::Tick }
     }
 

@@ -12,7 +12,6 @@ catalogue! {
         in_order_only_this_time = "In order only this time.", "只是这次碰巧有序。";
         would_be_luck = "This can work only by luck.", "这样只能碰运气。";
         try_another = "Try another choice.", "换一个选项试试。";
-        guarantee_covers = "A guarantee covers slow sends, slow calls and failures with a retry left, but not timeouts, dead letters, resizes, or an expired lease or invisible time.", "顺序有保证，是指发送变慢、处理变慢或失败后重试都不会乱序；超时、死信、调整队列数，以及锁或不可见时间到期，都不在此列。";
         no_guarantee = "No guarantee", "没有顺序保证";
         in_order_this_time = "in order this time", "只是这次有序";
         just_this_time = "only this time", "只是这次碰巧";
@@ -27,6 +26,8 @@ catalogue! {
         try_slower_send = "Try a slower send", "让发送慢一些";
         try_slower_call = "Try a slower call", "让处理慢一些";
         try_closer_sends = "Try closer sends", "让间隔短一些";
+        play_limit = "Play it", "播放";
+        no_playback = "No replay of this run shows it.", "在这次运行上重放不出这种情况。";
         play_counterexample = "Play the counterexample", "播放反例";
     }
     with {

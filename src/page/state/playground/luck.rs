@@ -12,13 +12,15 @@ use crate::state::luck::{Doubt, GoalCheck, LuckText, OrderMarks, RowMark, Standi
 /// Up to this many messages, each new one renews the marks. Then their number has to double.
 const FEW_MESSAGES: usize = 500;
 
+/// The source, the number of processed messages and the consumer group.
+type OrderKey = (Rc<str>, usize, GroupId);
+
 /// The checks of the present run, each with the state for which it was made.
 #[derive(Default)]
 pub(super) struct LuckWatch {
     /// By the run's generation and its number of messages.
     marks: Option<((u32, usize), OrderMarks)>,
-    /// By the source and the number of processed messages.
-    order: Option<((Rc<str>, usize), OrderCheck)>,
+    order: Option<(OrderKey, OrderCheck)>,
     goal: Option<(Rc<str>, GoalCheck)>,
 }
 
@@ -91,16 +93,19 @@ impl LuckWatch {
         }
 
         let run = &present.run;
-        let key = (Rc::clone(&present.text), report.counters.processed);
+        let key = (Rc::clone(&present.text), report.counters.processed, present.group);
+        let Some(group) = run.world.shared.names.groups.get(present.group.index()) else {
+            return true;
+        };
         self.order.take_if(|(known, _)| *known != key);
         let (_, check) = self.order.get_or_insert_with(|| {
-            (key, OrderCheck::new(run.session, run.processed, &present.text))
+            (key, OrderCheck::of_group(run.session, run.processed, &present.text, &group.name))
         });
         if !check.advance(is_late) {
             return false;
         }
 
-        report.doubt = check.groups().get(present.group.index()).and_then(Doubt::of);
+        report.doubt = check.groups().first().and_then(Doubt::of);
         true
     }
 }
@@ -150,10 +155,11 @@ pub(super) fn why(present: &Present<'_>, report: &Report, group: GroupId) -> Opt
     let mut all = Vec::from_iter(flaws.iter().map(|flaw| words.reason(flaw)));
     all.extend(report.offer().map(|variation| variation.effect(locale)));
     all.extend(flaws.iter().map(|flaw| words.remedy(flaw)));
-    all.push(LuckText(locale).guarantee_covers().to_owned());
 
     let lesson = match (flaws[0].kind, link) {
         (FlawKind::Delay, _) => "core-12-delay-levels",
+        (FlawKind::NoRetry, _) => "core-08-poison-message",
+        (FlawKind::ShortInvisibleTime, _) => "core-11-invisible-time",
         (_, Some(Link::Producer)) => "core-03-sending-in-order",
         (_, Some(Link::Routing)) => "core-02-message-groups",
         _ => "core-01-why-order-matters",

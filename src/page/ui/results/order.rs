@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::order::OrderVerdict;
+use lockstep_analysis::order::{cross_limit, OrderVerdict, Playback};
+use lockstep_scenario::{load, play};
 use yew::prelude::*;
 
 use crate::i18n::order::OrderReport;
@@ -26,30 +27,71 @@ pub(super) struct Props {
 #[component]
 pub(super) fn OrderCard(Props { report, frame, on }: &Props) -> Html {
     let send = use_setup().send;
+    let unplayable = use_state_eq(|| None::<String>);
     let locale = frame.locale;
+    let text = LuckText(locale);
+
+    let watch = {
+        let on = on.clone();
+        let group = frame.core.read().session.world().shared.names.group(&report.group);
+        Callback::from(move |Playback { source, period }| {
+            focus::when_drawn("[data-testid=play]");
+            send.emit(Request::Continue(source.into()));
+
+            // A seek returns to the diagram.
+            let from_ms = (period.start - LEAD_IN_MS).max(0);
+            on.emit(Msg::SeekTime(from_ms));
+            on.emit(Msg::SetExcerpt(from_ms..period.end));
+            group.iter().for_each(|group| on.emit(Msg::ChooseGroup(group.index())));
+            on.emit(Msg::Play);
+        })
+    };
 
     if report.remedies.is_empty() {
+        let limit = |(code, sentence): &(String, String)| {
+            let has_no_playback = unplayable.as_ref() == Some(code);
+            let onclick = {
+                let (source, group, code) = (
+                    Rc::clone(frame.written.as_ref().unwrap_or(&frame.scenario.text)),
+                    report.group.clone(),
+                    code.clone(),
+                );
+                let (watch, unplayable) = (watch.clone(), unplayable.setter());
+                move |_: MouseEvent| match limit_playback(&source, &group, &code) {
+                    Some(playback) => watch.emit(playback),
+                    None => unplayable.set(Some(code.clone())),
+                }
+            };
+            html! {
+                <li data-limit={code.clone()}>
+                    { sentence }{ " " }
+                    if has_no_playback {
+                        <span class="muted" role="status">{ text.no_playback() }</span>
+                    } else if !frame.presenting {
+                        <button class="link" {onclick}>{ text.play_limit() }</button>
+                    }
+                </li>
+            }
+        };
+
         let is_guaranteed = report.verdict == OrderVerdict::Guaranteed.code();
+        let rest = report.reasons.iter().map(String::as_str).chain(report.limits_label(locale));
         return html! {
-            <p class="results-card results-order" data-testid="order" data-verdict={report.verdict.clone()}>
-                { icon(if is_guaranteed { Icon::Check } else { Icon::Help }) }
-                <span><b>{ report.heading.clone() }</b>{ " " }{ report.reasons.join(locale.pick(" ", "")) }</span>
-            </p>
+            <section class="results-card" data-testid="order" data-verdict={report.verdict.clone()}>
+                <p class="results-order">
+                    { icon(if is_guaranteed { Icon::Check } else { Icon::Help }) }
+                    <span><b>{ report.heading.clone() }</b>{ " " }{ Vec::from_iter(rest).join(locale.pick(" ", "")) }</span>
+                </p>
+                if !report.limits.is_empty() { <ol class="results-limits">{ for report.limits.iter().map(limit) }</ol> }
+            </section>
         };
     }
 
-    let play = report.replay.clone().filter(|_| !frame.presenting).map(|(source, from_ms)| {
-        let on = on.clone();
-        let onclick = move |_: MouseEvent| {
-            focus::when_drawn("[data-testid=play]");
-            send.emit(Request::Continue(source.as_str().into()));
-            // A seek returns to the diagram.
-            on.emit(Msg::SeekTime(from_ms - LEAD_IN_MS));
-            on.emit(Msg::Play);
-        };
+    let play = report.replay.clone().filter(|_| !frame.presenting).map(|(source, period)| {
+        let onclick = watch.reform(move |_: MouseEvent| Playback { source: source.clone(), period: period.clone() });
         html! {
             <p class="finding-apply">
-                <button class="button small primary" {onclick} data-testid="counterexample">{ LuckText(locale).play_counterexample() }</button>
+                <button class="button small primary" {onclick} data-testid="counterexample">{ text.play_counterexample() }</button>
             </p>
         }
     });
@@ -64,4 +106,8 @@ pub(super) fn OrderCard(Props { report, frame, on }: &Props) -> Html {
             <>{ play }</>
         </section>
     }
+}
+
+fn limit_playback(source: &str, group: &str, code: &str) -> Option<Playback> {
+    cross_limit(&play(&load(source).ok()?), source, group, code)
 }

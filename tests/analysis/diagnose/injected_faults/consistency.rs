@@ -34,7 +34,7 @@ fn is_in_place(remedy: &Remedy, world: &World) -> bool {
 fn retry_limit(world: &World) -> i64 {
     let group = world.shared.group(GroupId(0));
     if world.clients.iter().all(|client| client.grpc().is_none()) {
-        group.effective_max_reconsume_times(&world.shared.model).into()
+        group.effective_max_reconsume_times().into()
     } else if group.pop.retry_max_times < 0 {
         world.shared.model.retry_max_times
     } else {

@@ -197,14 +197,16 @@ impl Narrator {
         self.statement = statement;
     }
 
-    /// Whether the last sentence says only that messages were processed, or that a replay has gone
+    /// Whether the last sentence says only that messages were processed or rerouted, or that a replay has gone
     /// without harm.
     pub(in crate::state::playground) fn is_routine(&self, last: Option<&LastChange<'_>>) -> bool {
         let Some(statement) = &self.statement else { return true };
         let is_replay = last.is_some_and(|last| last.action().is_none());
 
         match statement.main.consequence {
-            Consequence::Processed { .. } | Consequence::Totals { .. } => true,
+            Consequence::Processed { .. }
+            | Consequence::Totals { .. }
+            | Consequence::Rerouted { .. } => true,
             ref other => is_replay && !other.is_problem(),
         }
     }

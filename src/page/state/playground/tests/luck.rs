@@ -75,10 +75,36 @@ fn the_counterexample_breaks_the_order_and_undo_removes_it() {
 }
 
 #[test]
-fn why_names_the_condition_the_remedy_and_the_limits_of_a_guarantee() {
+fn why_names_the_condition_the_counterexample_and_the_remedy() {
     let cause = lucky_shop().why().unwrap().cause;
 
-    for words in ["concurrent listener", "MessageListenerOrderly", "not timeouts, dead letters"] {
+    for words in ["concurrent listener", "MessageListenerOrderly", "A2 is processed before A1"] {
         assert!(cause.contains(words), "{words} in {cause}");
     }
+}
+
+#[test]
+fn round_robin_gets_a_counterexample() {
+    let mut page = Page::starter();
+    let producer = SetupItem::Producer("p1".into());
+    page.use_control(&Control::Set(producer, SetupKey::Selector, "by round-robin".into()));
+    send_slowly(&mut page);
+    assert!(page.says().starts_with("In order only this time."), "{}", page.says());
+
+    let variation = page.report().offer().cloned().unwrap();
+    page.use_control(&Control::Vary(variation));
+    page.wait(60_000);
+    assert!(page.report().counters.out_of_order > 0, "{}", page.says());
+}
+
+#[test]
+fn a_retry_limit_of_0_works_only_until_the_first_failure() {
+    let mut page = Page::starter();
+    page.set(SetupKey::MaxReconsumeTimes, "0");
+    send_slowly(&mut page);
+    assert!(
+        page.says().starts_with("In order only this time. If A1 fails once"),
+        "{}",
+        page.says()
+    );
 }

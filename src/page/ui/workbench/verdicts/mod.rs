@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::guarantee::{of_check, Promise, Verdict};
+use lockstep_analysis::guarantee::{of_check, Missing, Promise, Verdict};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::ViolationKind;
@@ -195,14 +195,19 @@ impl Chip {
 
     fn of(guarantee: Guarantee, status: &Status, text: Shell) -> Self {
         let mut promised = true;
+        let mut lacks_only_dead_letters = true;
         let mut breaches = 0;
         for verdict in status.verdicts.iter().filter(|v| v.guarantee == guarantee) {
             promised &= verdict.promise == Promise::Given;
+            lacks_only_dead_letters &= matches!(
+                verdict.promise,
+                Promise::Given | Promise::NotGiven(Missing::NoDeadLetter(_))
+            );
             // Groups lose the same messages, so their counts are not added up.
             breaches = breaches.max(verdict.breaches);
         }
         let words = match (guarantee, promised) {
-            (Guarantee::OrderHandled, true) if status.dead_letters > 0 => {
+            (Guarantee::OrderHandled, _) if lacks_only_dead_letters && status.dead_letters > 0 => {
                 text.order_kept_except(status.dead_letters)
             }
             (Guarantee::OrderHandled, true) => text.order_kept().to_owned(),

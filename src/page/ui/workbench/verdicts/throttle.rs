@@ -13,6 +13,8 @@ use crate::state::frame::Frame;
 
 /// Minimum interval between evaluations of an advancing run, in wall-clock ms.
 const THROTTLE_MS: u32 = 400;
+/// In a large run, the interval is this multiple of the time that an evaluation takes.
+const IDLE_FACTOR: f64 = 50.0;
 
 /// The verdicts on a run, and the number of its dead letters that have a message group.
 #[derive(Clone)]
@@ -40,6 +42,7 @@ struct Last {
     status: Status,
     of: (u32, u32, usize),
     at_ms: f64,
+    interval_ms: u32,
 }
 
 fn real_ms() -> f64 {
@@ -64,15 +67,18 @@ pub(super) fn use_status(frame: &Rc<Frame>) -> Status {
             *pending.borrow_mut() = None;
             return known.status.clone();
         }
-        if !at_once && elapsed_ms < f64::from(THROTTLE_MS) {
+        if !at_once && elapsed_ms < f64::from(known.interval_ms) {
             pending.borrow_mut().get_or_insert_with(|| {
-                Timeout::new(THROTTLE_MS, move || in_frame(move || redraw.force_update()))
+                Timeout::new(known.interval_ms, move || in_frame(move || redraw.force_update()))
             });
             return known.status.clone();
         }
     }
     *pending.borrow_mut() = None;
+    let began_ms = real_ms();
     let status = Status::of(frame);
-    *last = Some(Last { status: status.clone(), of, at_ms: real_ms() });
+    let at_ms = real_ms();
+    let interval_ms = THROTTLE_MS.max((IDLE_FACTOR * (at_ms - began_ms)) as u32);
+    *last = Some(Last { status: status.clone(), of, at_ms, interval_ms });
     status
 }

@@ -9,10 +9,10 @@ use lockstep_sim::protocol::message::Message;
 use lockstep_sim::world::World;
 
 /// Two messages that should be processed in this order.
-pub(super) type Pair = [MsgId; 2];
+pub(crate) type Pair = [MsgId; 2];
 
 /// Returns the subscriptions of a consumer group and of its members.
-pub(super) fn subscriptions(world: &World, group: GroupId) -> Vec<Subscribed> {
+pub(crate) fn subscriptions(world: &World, group: GroupId) -> Vec<Subscribed> {
     let mut all = world.shared.group(group).subscriptions.clone();
     for (index, process) in world.clients.iter().enumerate() {
         if process.group() != group {
@@ -30,14 +30,8 @@ pub(super) fn subscriptions(world: &World, group: GroupId) -> Vec<Subscribed> {
 
 /// Returns the pairs within each message group, and within each series that has none, by the time of
 /// their earlier message. A message group in several topics has one pair across them.
-pub(super) fn pairs(world: &World, group: GroupId) -> Vec<Pair> {
+pub(super) fn pairs(world: &World, is_read: impl Fn(&Message) -> bool) -> Vec<Pair> {
     let shared = &world.shared;
-    let subscriptions = subscriptions(world, group);
-    let is_read = |message: &Message| {
-        subscriptions.iter().any(|one| {
-            one.topic == message.topic && (one.tags.is_empty() || one.tags.contains(&message.tag))
-        })
-    };
 
     let mut streams: BTreeMap<_, Vec<MsgId>> = BTreeMap::new();
     for (index, message) in shared.messages.iter().enumerate().filter(|(_, one)| is_read(one)) {

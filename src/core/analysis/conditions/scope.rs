@@ -5,13 +5,14 @@ use lockstep_sim::protocol::command::Label;
 
 use super::Link;
 
-pub(super) enum Scope {
+pub(crate) enum Scope {
     Run,
+    Group(String),
     Goal(Vec<Request>),
 }
 
 /// One order that a goal asks for.
-pub(super) struct Request {
+pub(crate) struct Request {
     /// `None` stands for every consumer group.
     group: Option<String>,
     messages: Messages,
@@ -27,15 +28,16 @@ enum Messages {
 }
 
 impl Scope {
-    pub(super) fn of_goal(goal: &Condition) -> Self {
+    pub(crate) fn of_goal(goal: &Condition) -> Self {
         let mut requests = Vec::new();
         collect(goal, &mut requests);
         Self::Goal(requests)
     }
 
-    pub(super) fn has_group(&self, group: &str) -> bool {
+    pub(crate) fn has_group(&self, group: &str) -> bool {
         match self {
             Self::Run => true,
+            Self::Group(own) => own == group,
             Self::Goal(requests) => requests.iter().any(|request| request.is_for(group)),
         }
     }
