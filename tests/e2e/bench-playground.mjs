@@ -21,7 +21,7 @@ const CLICK_TARGET_MS = 100;
 const REPLAY_TARGET_MS = 300;
 const FIX_TARGET_MS = 500;
 const VERDICT_TARGET_MS = 100;
-const SLIDER_TARGET_MS = 50;
+const SLIDER_TARGET_MS = 25;
 /** In multiples of the floor. A median above its limit fails the benchmark. */
 const MEDIAN_FRAME_LIMIT = 1.6;
 
