@@ -14,7 +14,7 @@ jobs:
     runs-on: ubuntu-latest
     # The system on which set-up can install all browsers.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 180
     steps:

@@ -153,10 +153,8 @@ impl Node {
 pub(crate) fn documents(input: &Input<'_>, reader: &mut Reader<'_>) -> Vec<Vec<Pair>> {
     let is_yaml = input.format == Format::Yaml
         || [".yml", ".yaml"].iter().any(|end| input.file_name.ends_with(end));
-    let text = Some(&input.text)
-        .filter(|_| input.format == Format::Yaml)
-        .cloned()
-        .or_else(|| blocks(&input.text));
+    let text =
+        (input.format == Format::Yaml).then(|| input.text.clone()).or_else(|| blocks(&input.text));
     let Some(text) = text.or_else(|| is_yaml.then(|| input.text.clone())) else {
         return Vec::new();
     };

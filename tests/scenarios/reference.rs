@@ -22,7 +22,7 @@ fn language_reference_is_up_to_date() {
         written == current,
         "docs/scenario-language.md is not current (first difference in line {}): \
          `{UPDATE}=1 cargo test -p lockstep-tests scenarios::reference` or `lockstep reference > docs/scenario-language.md`",
-        differs.map_or(written.lines().count().min(current.lines().count()), |index| index) + 1
+        differs.unwrap_or(written.lines().count().min(current.lines().count())) + 1
     );
 }
 

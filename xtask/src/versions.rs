@@ -4,7 +4,7 @@
 pub(crate) const TRUNK: &str = "0.21.14";
 
 /// Generates the JavaScript bindings; must equal the version of the crate.
-pub(crate) const WASM_BINDGEN: &str = "0.2.130";
+pub(crate) const WASM_BINDGEN: &str = "0.2.132";
 
 /// Splits the page's module; must understand the marks of the crate `wasm_split_helpers`.
 pub(crate) const WASM_SPLIT: &str = "0.2.4";

@@ -128,7 +128,7 @@ impl<'a> Annotation<'a> {
                         .any(|body| body.has_any(&["ConsumeResult", "MessageView"]))
             }
         };
-        let property = |key| Some(key).filter(|_| is_grpc);
+        let property = |key| is_grpc.then_some(key);
         let (group, group_at) =
             self.text("consumerGroup", property("rocketmq.push-consumer.consumer-group"), scope);
         let (topic, topic_at) = self.text("topic", property("rocketmq.push-consumer.topic"), scope);

@@ -135,7 +135,7 @@ impl<'a> Callers<'a> {
             let overloads = targets.iter().filter(|target| {
                 class(target) == class(&method) && bind(**target, *call, code).is_some()
             });
-            Some((*span, Some(arguments).filter(|_| overloads.count() == 1)))
+            Some((*span, (overloads.count() == 1).then_some(arguments)))
         });
         found.collect()
     }

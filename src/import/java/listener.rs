@@ -50,7 +50,7 @@ impl<'a> Listener<'a> {
         Self {
             is_orderly: orderly_by(|word| names.contains(&word)),
             bodies: bodies.collect(),
-            class: Some(class).filter(|_| is_exact),
+            class: is_exact.then_some(class),
         }
     }
 

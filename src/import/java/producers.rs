@@ -358,7 +358,7 @@ fn add<'a>(
         scope.claim(call);
         let before = send.clone();
         match (call.name, &call.arguments()[..]) {
-            ("setTopic", [value]) => topic = Some(*value).filter(|_| !object.is_conditional(call)),
+            ("setTopic", [value]) => topic = (!object.is_conditional(call)).then_some(*value),
             ("setTag" | "setTags", [value]) => send.tag = tag(*value, scope),
             ("setMessageGroup", [key]) => {
                 selector::by_key(&mut send, Routing::MessageGroup, *key, call.position(), scope);

@@ -144,7 +144,7 @@ fn type_arguments(tokens: &[Token<'_>]) -> Option<usize> {
     for (index, token) in tokens.iter().enumerate().take(MAX_TYPE_TOKENS) {
         depth += i32::from(token.is("<")) - i32::from(token.is(">"));
         if depth <= 0 {
-            return Some(index + 1).filter(|_| index > 0);
+            return (index > 0).then_some(index + 1);
         }
         if !token.is_word() && !token.is_any(&["<", ">", ",", ".", "?", "[", "]", "*"]) {
             break;

@@ -214,8 +214,7 @@ impl Root {
             || self.chunk.has_waiting()
             || lazy::is_wanted(&self.frame, &self.focus.shared);
         let delay = if self.chunk.has_failed { Delay::Failed } else { Delay::Downloading };
-        let delay =
-            Some(delay).filter(|_| self.awaits_link() || is_wanted && self.chunk.code.is_none());
+        let delay = (self.awaits_link() || is_wanted && self.chunk.code.is_none()).then_some(delay);
         lazy::indicator(delay, self.settings.locale)
     }
 }

@@ -269,7 +269,7 @@ impl Link {
         at: Option<Ms>,
         with: Option<Against>,
     ) -> Self {
-        let own = Some(&*scenario.text).filter(|_| scenario.id.is_empty());
+        let own = scenario.id.is_empty().then_some(&*scenario.text);
         let what = match written.or(own) {
             Some(text) => What::Text(text.into()),
             None => What::Lesson(Rc::clone(&scenario.id)),

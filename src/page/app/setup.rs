@@ -115,7 +115,7 @@ impl Root {
                 // A preset is not a version of the scenario that it replaces.
                 let is_version =
                     matches!(request, Request::Restart(_)) && title_of(new) == title_of(&text);
-                self.add_to_recent(Some(&text).filter(|_| is_version));
+                self.add_to_recent(is_version.then_some(&text));
                 self.play.record(Version { text, at_ms: Some(now_ms) });
             }
             Request::Retitle(title) => {

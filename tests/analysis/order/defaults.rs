@@ -130,7 +130,7 @@ fn probes(limit: &Limit) -> (String, Option<String>) {
         Limit::Failures { count, harm } => {
             // The room for retry pauses depends on the other calls of a receive.
             let failing = |count| format!("at 9m Z1 {}\n{sends}", fails(count));
-            (failing(count - 1), Some(failing(*count)).filter(|_| *harm == Harm::Skipped))
+            (failing(count - 1), (*harm == Harm::Skipped).then(|| failing(*count)))
         }
         Limit::Outage { broker } => {
             (format!("{sends}\nat 11m {broker} crashes\nat 690s {broker} starts"), None)

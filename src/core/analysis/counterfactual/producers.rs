@@ -251,7 +251,7 @@ fn to_its_type(run: &Run<'_>, msg: MsgId) -> Option<Change> {
     let built = (0..shared.messages.len() as u32).map(MsgId);
     let mut with_it = built.filter(|other| labels.contains(&&shared.label(*other)));
     let alike = with_it.all(|other| type_of(shared, shared.message(other)) == kind);
-    *topic = Some(fitting).filter(|_| alike);
+    *topic = alike.then_some(fitting);
     topic.is_some().then_some(Change::Instead(vec![(index, command)]))
 }
 

@@ -215,7 +215,7 @@ fn set(
     let setting = PropertyKind::of_broker_setting(&name.value).map(PropertyKind::descriptor);
     if let Some(&Descriptor { name, values: Values::Number(least, most), .. }) = setting {
         let problem = Diagnostic::new(value.span, DiagnosticKind::OutOfRange { name, least, most });
-        return Some(problem).filter(|_| !(least..=most).contains(&value.value));
+        return (!(least..=most).contains(&value.value)).then_some(problem);
     }
     match model.set_constant(&name.value, value.value) {
         // The grammar accepts only known constant names.

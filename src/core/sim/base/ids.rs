@@ -18,15 +18,42 @@ macro_rules! id {
     };
 }
 
-id!(/** A topic, system topics included. */ TopicId(u16));
-id!(/** A consumer group. */ GroupId(u16));
-id!(/** A producer. */ ProducerId(u16));
-id!(/** One consumer process: one client instance in one consumer group. */ ClientId(u16));
-id!(/** A broker. */ BrokerId(u8));
-id!(/** A proxy. */ ProxyId(u8));
-id!(/** A message as the application built it; copies of it in the store share this id. */ MsgId(u32));
-id!(/** A series of messages, with or without a message group. */ SeriesId(u16));
-id!(/** A record's index in one broker's commit log. */ RecordId(u32));
+id!(
+    /** A topic, system topics included. */
+    TopicId(u16)
+);
+id!(
+    /** A consumer group. */
+    GroupId(u16)
+);
+id!(
+    /** A producer. */
+    ProducerId(u16)
+);
+id!(
+    /** One consumer process: one client instance in one consumer group. */
+    ClientId(u16)
+);
+id!(
+    /** A broker. */
+    BrokerId(u8)
+);
+id!(
+    /** A proxy. */
+    ProxyId(u8)
+);
+id!(
+    /** A message as the application built it; copies of it in the store share this id. */
+    MsgId(u32)
+);
+id!(
+    /** A series of messages, with or without a message group. */
+    SeriesId(u16)
+);
+id!(
+    /** A record's index in one broker's commit log. */
+    RecordId(u32)
+);
 
 /// One queue of a topic on one broker. Sorts by topic, broker, id, as RocketMQ's
 /// `MessageQueue.compareTo` does.

@@ -20,7 +20,7 @@ impl ActionCollector<'_, '_> {
         let Some(broker) = world.brokers.get(id.index()) else { return };
         let name = world.shared.names.brokers[id.index()].clone();
         // A command without a broker name applies to the first broker.
-        let named = Some(name.clone()).filter(|_| id != BrokerId(0));
+        let named = (id != BrokerId(0)).then(|| name.clone());
         if !broker.up {
             return self.add(ActionCategory::Mend, Command::StartBroker { broker: named });
         }
@@ -38,7 +38,7 @@ impl ActionCollector<'_, '_> {
                 Command::StopBroker { broker: named, how: BrokerStop::DiskLoss },
             );
         }
-        let of = Some(name.clone()).filter(|_| world.brokers.len() > 1);
+        let of = (world.brokers.len() > 1).then(|| name.clone());
         let (sort, used_percent) = match broker.disk_used_percent >= FULL_PERCENT {
             true => (ActionCategory::Mend, FREED_PERCENT),
             false => (ActionCategory::Fault, FULL_PERCENT),

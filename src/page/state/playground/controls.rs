@@ -243,7 +243,7 @@ impl Situation<'_> {
             // Before the traffic starts, this would be reported as the last action.
             past = source_with(&past, now_ms + 1, &self.varied_calls());
         }
-        let text = set_traffic(&past, now_ms, Some(&traffic).filter(|_| per_second > 0))?;
+        let text = set_traffic(&past, now_ms, (per_second > 0).then_some(&traffic))?;
         Ok((Edit::Rewrite(text), (per_second == 0).then_some(Change::TrafficStopped)))
     }
 

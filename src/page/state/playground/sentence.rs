@@ -308,7 +308,7 @@ impl<'a> Writer<'a> {
             }
             Consequence::Failing { msg, failures, blocked, behind } => {
                 let (msg, queue) = (&label(msg), blocked.map(queue_name));
-                let others = Some(self.messages(behind)).filter(|_| !behind.is_empty());
+                let others = (!behind.is_empty()).then(|| self.messages(behind));
                 match (queue, others) {
                     (None, None) => ("failing", text.failing(msg, *failures)),
                     (Some(queue), None) => ("blocked", text.blocks(msg, *failures, &queue)),

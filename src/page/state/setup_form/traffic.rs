@@ -71,7 +71,7 @@ impl TrafficFields {
         let hundredths =
             hundredths.filter(|number| (0.0..=f64::from(MAX_EXPONENT)).contains(number));
         let distribution = hundredths.map(|number| Distribution::zipf(number as u32));
-        let distribution = distribution.or(Some(kept).filter(|_| has_skew && zipf.is_empty()));
+        let distribution = distribution.or((has_skew && zipf.is_empty()).then_some(kept));
         let wanted = || Some(Traffic::new(&producer, per_second?, group_count?, distribution?));
         let wanted = wanted();
         Some(Self {
@@ -105,7 +105,7 @@ impl TrafficFields {
     /// Returns the valid traffic that an edit asks for, with its start time in a restarted run.
     pub(crate) fn change(&self) -> Option<(Ms, &Traffic)> {
         let since_ms = self.running.as_ref().map_or(START_MS, |(at_ms, _)| *at_ms);
-        Some((since_ms, self.wanted.as_ref()?)).filter(|_| self.is_edited())
+        self.is_edited().then_some((since_ms, self.wanted.as_ref()?))
     }
 }
 

@@ -54,7 +54,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
         frame.presenting && position.as_ref().is_some_and(|position| position.awaits_fix);
     let is_interlude = frame.presenting
         && position.as_ref().is_some_and(|position| position.interlude().is_some());
-    let verdict = Some(&view.exercise.verdict).filter(|_| view.stop == Stop::Exercise);
+    let verdict = (view.stop == Stop::Exercise).then_some(&view.exercise.verdict);
     let offer = verdict.and_then(Verdict::offer);
     let is_unsolved =
         view.has_task || verdict.is_some_and(|own| !own.is_solved() && offer.is_none());

@@ -124,9 +124,9 @@ impl GuaranteeMonitor {
         (queue, offset): (MessageQueue, u32),
     ) {
         let names = &world.shared.names;
-        for index in 0..names.groups.len() {
+        for (index, declared) in names.groups.iter().enumerate() {
             let group = GroupId(index as u16);
-            let reads = names.groups[index].subscriptions.iter().any(|s| s.topic == queue.topic);
+            let reads = declared.subscriptions.iter().any(|s| s.topic == queue.topic);
             // Retention is no loss for a group that started at a later offset or never read the
             // queue. A message that the broker confirmed and then lost always is.
             let lost = matches!(record.fact, Fact::MessageLost { .. } | Fact::WheelGaveUp { .. });
