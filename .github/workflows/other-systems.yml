@@ -29,7 +29,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - name: Install the pinned Rust toolchain
         run: rustup toolchain install --no-self-update
       - name: Serve the page

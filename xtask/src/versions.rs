@@ -12,13 +12,13 @@ pub(crate) const WASM_SPLIT: &str = "0.2.4";
 /// Oldest binaryen release whose native `wasm-opt` is used instead of the one from npm.
 pub(crate) const WASM_OPT_NATIVE_MIN: u32 = 121;
 
-/// Major and minor number of the oldest supported version of Node.js.
-pub(crate) const NODE_MIN: (u32, u32) = (20, 19);
+/// Oldest supported major version of Node.js.
+pub(crate) const NODE_MIN: u32 = 26;
 
 /// Whether the output of `node --version` names a supported version; `None` if it names none.
 pub(crate) fn is_supported_node(version: &str) -> Option<bool> {
-    let mut numbers = version.strip_prefix('v')?.split('.').map(|number| number.parse().ok());
-    Some((numbers.next()??, numbers.next()??) >= NODE_MIN)
+    let (major, _) = version.strip_prefix('v')?.split_once('.')?;
+    Some(major.parse::<u32>().ok()? >= NODE_MIN)
 }
 
 #[cfg(test)]
@@ -53,10 +53,10 @@ mod tests {
 
     #[test]
     fn node_is_accepted_from_the_documented_version() {
-        let versions = ["v18.20.8", "v20.0.0", "v20.18.3", "v20.19.0", "v22.0.0"];
+        let versions = ["v8.17.0", "v24.11.0", "v25.9.0", "v26.0.0", "v28.1.0"];
         assert_eq!(versions.map(is_supported_node), [false, false, false, true, true].map(Some));
         assert_eq!(is_supported_node(""), None);
-        assert!(read("README.md").contains(&format!("Node.js {}.{} ", NODE_MIN.0, NODE_MIN.1)));
+        assert!(read("README.md").contains(&format!("Node.js {NODE_MIN} ")));
     }
 
     #[test]

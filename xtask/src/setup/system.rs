@@ -23,10 +23,10 @@ const JAVA_PACKAGES: [&str; 2] = ["default-jdk-headless", "maven"];
 
 /// Checks that npm and a recent Node.js are installed. Set-up never installs them.
 pub(crate) fn node() -> Result {
-    let (major, minor) = versions::NODE_MIN;
+    let major = versions::NODE_MIN;
     let missing = |problem: &str| {
         Error(format!(
-            "{problem}. The release build and the browser tests need Node.js {major}.{minor} or \
+            "{problem}. The release build and the browser tests need Node.js {major} or \
              newer with npm: install it and try again. `trunk serve` works without it."
         ))
     };
