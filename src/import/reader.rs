@@ -145,12 +145,11 @@ impl<'a> Reader<'a> {
 
     /// Returns the index of a topic, which is added if it is new. RocketMQ's own are left out.
     pub(crate) fn topic(&mut self, name: Name, at: At) -> Option<usize> {
-        if let Name::Given(name) = &name {
-            if SYSTEM_TOPICS.iter().any(|prefix| name.starts_with(prefix)) {
+        if let Name::Given(name) = &name
+            && SYSTEM_TOPICS.iter().any(|prefix| name.starts_with(prefix)) {
                 self.left_out(at, self.text.system_topic(&excerpt(name)));
                 return None;
             }
-        }
         let checked = self
             .checked_name("topic", name, at)
             .or_else(|placeholder| self.report.ask_topic_name(&placeholder, at).ok_or(placeholder));

@@ -5,7 +5,7 @@ use super::*;
 const HEAD: &str = "topic orders FIFO 8 queues\nproducer p1\n";
 const GROUP: &str = "group g reads orders orderly\n";
 
-fn run(text: &str) -> impl PartialEq + std::fmt::Debug {
+fn run(text: &str) -> impl PartialEq + std::fmt::Debug + use<> {
     let program = load(text).unwrap_or_else(|problems| panic!("{text}\n{problems:#?}"));
     let expected: Vec<_> = program.expectations.iter().map(|e| (e.line, e.text.clone())).collect();
     let steps: Vec<_> = program.steps.iter().map(|step| step.at_ms).collect();

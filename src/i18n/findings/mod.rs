@@ -153,11 +153,10 @@ impl Speaker<'_> {
 
     fn qualified_cause(&self, finding: &Finding) -> String {
         let (text, cause) = (FindingText(self.locale), self.cause(&finding.cause));
-        if let (Cause::RetriesBlockQueue { .. }, Some(stall)) = (finding.cause, &finding.example) {
-            if let Some(ms) = stall.duration_ms.filter(|_| finding.has_recovered()) {
+        if let (Cause::RetriesBlockQueue { .. }, Some(stall)) = (finding.cause, &finding.example)
+            && let Some(ms) = stall.duration_ms.filter(|_| finding.has_recovered()) {
                 return text.failed_and_blocked(&self.msg(stall.example), &self.locale.left(ms));
             }
-        }
 
         let problem = finding.cause;
         // The limit states the rates.

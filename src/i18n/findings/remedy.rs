@@ -201,11 +201,10 @@ impl Speaker<'_> {
             };
             change = self.two(text.after_drain(&change), resume.to_owned());
         }
-        if remedy.kind == RemedyKind::ResetOffset && remedy.change.is_none() {
-            if let Some(first) = self.before_reset(context.remedies) {
+        if remedy.kind == RemedyKind::ResetOffset && remedy.change.is_none()
+            && let Some(first) = self.before_reset(context.remedies) {
                 change = self.two(first, change);
             }
-        }
         if code.is_some_and(|code| code.contains("updateSubGroup")) {
             change = self.two(change, text.other_options().to_owned());
         }

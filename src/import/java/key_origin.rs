@@ -85,11 +85,10 @@ impl<'c, 's, 'a, 'r> Tracer<'c, 's, 'a, 'r> {
         }
         self.budget -= 1;
 
-        if let ([array, _], [.., close]) = (&expression.split("[")[..], expression.tokens()) {
-            if close.is("]") && array.chain().is_some() {
+        if let ([array, _], [.., close]) = (&expression.split("[")[..], expression.tokens())
+            && close.is("]") && array.chain().is_some() {
                 return self.element(*array);
             }
-        }
         for sign in ["+", "-", "*", "/", "%", "&", "^", ">", "and"] {
             let operands = expression.split(sign);
             if operands.len() > 1 {
@@ -223,13 +222,12 @@ impl<'c, 's, 'a, 'r> Tracer<'c, 's, 'a, 'r> {
         if let Some(argument) = code.argument(parameter) {
             let result = self.trace(argument).max(Stability::of_name(name));
             // A literal argument is one entity's ID, and no part of every key.
-            if let [literal] = code.follow(argument).tokens() {
-                if (self.is_in_id || !GENERIC.has(&relaxed(name)))
+            if let [literal] = code.follow(argument).tokens()
+                && (self.is_in_id || !GENERIC.has(&relaxed(name)))
                     && self.parts.constants.remove(literal.text)
                 {
                     self.name(name);
                 }
-            }
             return result;
         }
 
@@ -344,13 +342,12 @@ impl<'c, 's, 'a, 'r> Tracer<'c, 's, 'a, 'r> {
         }
 
         for _ in 0..BUDGET {
-            if let Some(variable) = code.variable_of(owner) {
-                if variable.item.storage == Storage::Parameter
-                    || is_container(variable.item.type_name)
+            if let Some(variable) = code.variable_of(owner)
+                && (variable.item.storage == Storage::Parameter
+                    || is_container(variable.item.type_name))
                 {
                     return !variable.is_field();
                 }
-            }
             let value = code.follow(owner);
             match Site::last_of(value) {
                 Some(site) if Words("parseObject readValue readTree fromJson").has(site.name) => {

@@ -391,7 +391,7 @@ impl<'a> File<'a> {
         &'f self,
         name: &str,
         range: &Range<usize>,
-    ) -> impl Iterator<Item = &'f Method<'a>> {
+    ) -> impl Iterator<Item = &'f Method<'a>> + use<'f, 'a> {
         self.positions(name, range)
             .iter()
             .take(4 * MAX_NAMESAKES)

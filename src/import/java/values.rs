@@ -166,11 +166,10 @@ impl<'c, 'a> Evaluator<'c, 'a> {
         }
         let class =
             self.code.type_of(receiver).and_then(|(name, file)| self.code.class(name, file));
-        if let Some(field) = class.and_then(|class| self.code.field(class, &property)) {
-            if self.code.is_configured(field) {
+        if let Some(field) = class.and_then(|class| self.code.field(class, &property))
+            && self.code.is_configured(field) {
                 return self.configured(field);
             }
-        }
         let [method] = self.code.targets(chain.whole)[..] else { return None };
         let [result] = method.results().collect::<Vec<_>>()[..] else { return None };
         // The field of another object may have been set to anything.
@@ -237,14 +236,13 @@ impl<'c, 'a> Evaluator<'c, 'a> {
         for (sign, apply) in
             [("+", i64::checked_add as fn(i64, i64) -> Option<i64>), ("*", i64::checked_mul)]
         {
-            if let [first, rest @ ..] = &expression.split(sign)[..] {
-                if !rest.is_empty() {
+            if let [first, rest @ ..] = &expression.split(sign)[..]
+                && !rest.is_empty() {
                     return rest.iter().try_fold(self.range(*first)?, |(low, high), part| {
                         let other = self.range(*part)?;
                         apply(low, other.0).zip(apply(high, other.1))
                     });
                 }
-            }
         }
         let exact = |number| Some((number, number));
         match expression.tokens() {

@@ -53,7 +53,7 @@ fn shown(key: &str) -> String {
 
 impl Properties {
     /// Iterates over the properties below a relaxed prefix, with the rest of their keys.
-    fn below<'a>(&'a self, prefix: &str) -> impl Iterator<Item = (&'a str, &'a Pair)> {
+    fn below<'a>(&'a self, prefix: &str) -> impl Iterator<Item = (&'a str, &'a Pair)> + use<'a> {
         let (from, prefix) = (self.values.range(prefix.to_owned()..), prefix.to_owned());
         from.map_while(move |(key, pair)| Some((key.strip_prefix(&*prefix)?, pair)))
     }

@@ -189,11 +189,9 @@ fn merge_module(
                 }
             } else if let Some(old) =
                 all.values.insert(key.clone(), pair).filter(|_| is_in_scope(&key))
-            {
-                if all.values[&key].at != old.at {
+                && all.values[&key].at != old.at {
                     reader.ignored(old.at, reader.text.overridden(&shown(&old.key)));
                 }
-            }
         }
     }
     all

@@ -180,12 +180,11 @@ impl<'a> Spring<'a> {
                 if is_doubtful {
                     reader.missing(at, reader.text.undeclared_binding(&excerpt(binding.name)));
                 }
-                if declared(true) || !is_declared && binding.is_input() {
-                    if let Some((mut value, at)) = binding.consumer(reader) {
+                if (declared(true) || !is_declared && binding.is_input())
+                    && let Some((mut value, at)) = binding.consumer(reader) {
                         value.member.client.is_certain = !is_doubtful;
                         bindings.inputs.push(Bound { module, name: name.clone(), at, value });
                     }
-                }
                 if declared(false) || !is_declared && !binding.is_input() {
                     let (mut value, at) = binding.output(reader);
                     value.is_doubtful = is_doubtful;

@@ -86,7 +86,7 @@ pub(crate) fn css_rect(element: &Element, container: &Element) -> Rect {
 }
 
 /// Returns a function that measures ranges of `parent`'s own text in viewport pixels.
-pub(crate) fn text_measurer(parent: &Element) -> impl Fn(&Range) -> Rect {
+pub(crate) fn text_measurer(parent: &Element) -> impl Fn(&Range) -> Rect + use<> {
     let factor = correction(parent);
     move |range| Rect::scaled(&range.get_bounding_client_rect(), factor)
 }

@@ -284,11 +284,10 @@ fn past_stalls_are_diagnosed_with_a_working_fix() {
             faults.push(format!("{lines}: {findings:?}"));
         }
         for finding in &findings {
-            if let Cause::Held { waited_ms, .. } | Cause::Hung { waited_ms, .. } = finding.cause {
-                if !(*least_ms..=140_000).contains(&waited_ms) {
+            if let Cause::Held { waited_ms, .. } | Cause::Hung { waited_ms, .. } = finding.cause
+                && !(*least_ms..=140_000).contains(&waited_ms) {
                     faults.push(format!("{lines}: waited {waited_ms}"));
                 }
-            }
             let mut facts = finding.evidence.iter().map(|i| session.facts().get(*i as usize));
             if finding.evidence.len() < 2
                 || facts.any(|f| f.is_none())

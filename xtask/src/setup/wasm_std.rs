@@ -104,7 +104,7 @@ fn build_std() -> Result {
         fs::create_dir_all(dir.join("src"))?;
         fs::write(
             dir.join("Cargo.toml"),
-            "[package]\nname = \"empty\"\nedition = \"2021\"\n[workspace]\n",
+            "[package]\nname = \"empty\"\nedition = \"2024\"\n[workspace]\n",
         )?;
         fs::write(dir.join("src/lib.rs"), "#![no_std]\n")?;
         let target = dir.join("target");

@@ -89,11 +89,10 @@ impl Request {
 pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult {
     let text = console.text();
     let (input, request) = (options::input(matches, text)?, Request::parse(matches, text)?);
-    if let (Input::Path(path), Some(out)) = (&input, &request.out) {
-        if fs::canonicalize(path).is_ok_and(|path| fs::canonicalize(out).is_ok_and(|o| o == path)) {
+    if let (Input::Path(path), Some(out)) = (&input, &request.out)
+        && fs::canonicalize(path).is_ok_and(|path| fs::canonicalize(out).is_ok_and(|o| o == path)) {
             return Err(text.out_is_input().to_owned());
         }
-    }
     let mut report = Report::new(&input);
     let outcome = explore(&input, &request, &mut report, console);
     if request.json {

@@ -174,11 +174,10 @@ fn activity(observer: &Observer<'_>) -> BTreeMap<(Reader, MessageQueue), Vec<Spa
     let mut spans: BTreeMap<_, Vec<Span>> = BTreeMap::new();
     let mut add = |client, queue, kind, start: u32, mut until_ms: Ms| {
         // A graceful shutdown does not interrupt a call.
-        if let Some((stop, how)) = observer.stop_of(client, start, observer.first_at(until_ms)) {
-            if how != StopKind::Clean || kind != WaitKind::Work {
+        if let Some((stop, how)) = observer.stop_of(client, start, observer.first_at(until_ms))
+            && (how != StopKind::Clean || kind != WaitKind::Work) {
                 until_ms = observer.at_ms(stop);
             }
-        }
 
         let reader = (observer.group_of(client), observer.broadcast_consumer(client));
         let span = Span { client, kind, from_ms: observer.at_ms(start), until_ms };

@@ -95,11 +95,10 @@ pub(crate) fn reason(
         return Some(reason);
     }
     // A pending reset will cause it to be read again.
-    if let Some(awaited) = resets::awaited(run, group, queue) {
-        if awaited.offset <= offset && ownership::wants(run.world, group, queue, msg) {
+    if let Some(awaited) = resets::awaited(run, group, queue)
+        && awaited.offset <= offset && ownership::wants(run.world, group, queue, msg) {
             return awaited.pause();
         }
-    }
     Some(Reason::Passed { by: passed_by(run, msg, group, queue, offset) })
 }
 

@@ -35,11 +35,9 @@ impl Headline {
         if let Some(reason) = self.reason() {
             if let (Self::Message { msg, group: Some(group), .. }, Reason::Dead { .. }) =
                 (self, reason)
-            {
-                if causes::died_on_receive(run, *msg, *group) {
+                && causes::died_on_receive(run, *msg, *group) {
                     return Rule::ReceiveAttempts;
                 }
-            }
             return rule_of(run, &reason, self.group(run));
         }
         match self {

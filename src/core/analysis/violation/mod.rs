@@ -162,11 +162,10 @@ pub(crate) fn evidence(run: &Run<'_>, explanation: &ViolationExplanation) -> Vec
     let after = || calls.iter().find(|i| **i > begun && is_call(&run.facts[**i as usize].fact));
     evidence.extend(before.or_else(after));
     let (first, second) = (stored(run, earlier, end), stored(run, explanation.later, end));
-    if let (Some((first, of_first)), Some((second, of_second))) = (first, second) {
-        if of_first != of_second || before.or_else(after).is_none() {
+    if let (Some((first, of_first)), Some((second, of_second))) = (first, second)
+        && (of_first != of_second || before.or_else(after).is_none()) {
             evidence.extend([first, second]);
         }
-    }
     evidence
 }
 

@@ -28,11 +28,10 @@ pub(crate) fn statement(
     declared: &Declared,
 ) -> Result<Box<Statement>, Box<Diagnostic>> {
     let lexed = lex_statement(place.text);
-    if let Some(open) = lexed.tokens.iter().find(|t| t.kind == TokenKind::Unclosed) {
-        if !PROSE.contains(&first_word(place.text)) {
+    if let Some(open) = lexed.tokens.iter().find(|t| t.kind == TokenKind::Unclosed)
+        && !PROSE.contains(&first_word(place.text)) {
             return Err(syntax_error::invalid_string(place, open));
         }
-    }
     let mut line = LineReader::new(place, declared, &lexed);
     let mut input = TokenSlice::new(&lexed.tokens);
     let joined =

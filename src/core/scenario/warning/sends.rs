@@ -28,11 +28,9 @@ pub(super) fn check(scenario: &Scenario, program: &Program, run: &Evidence<'_>) 
             if let Fact::SendFailed {
                 msg, reason: SendFailure::TypeConflict { actual, .. }, ..
             } = record.fact
-            {
-                if Some(shared.message(msg).topic) == topic {
+                && Some(shared.message(msg).topic) == topic {
                     rejected_types.push(actual);
                 }
-            }
         }
 
         let sent = shared.messages.iter().filter(|message| Some(message.topic) == topic).count();

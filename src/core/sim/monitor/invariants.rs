@@ -196,11 +196,10 @@ impl Checks {
                     }
                     _ => {}
                 }
-                if let Some(list) = self.handling.get_mut(&(group, queue)) {
-                    if let Some(place) = list.iter().position(|h| *h == (client, msg)) {
+                if let Some(list) = self.handling.get_mut(&(group, queue))
+                    && let Some(place) = list.iter().position(|h| *h == (client, msg)) {
                         list.remove(place);
                     }
-                }
             }
             Fact::MessageAcknowledged { client, msg, .. } => {
                 self.on_acknowledged(world, reader(world, client), msg, is_grpc(world, client));

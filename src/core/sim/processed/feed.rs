@@ -196,8 +196,7 @@ impl Feed {
         // The first pull can move the start, and no commit shows that for a broadcasting consumer.
         if let Fact::MessagesPulled { client, queue, offset, .. }
         | Fact::PullHeld { client, queue, offset } = record.fact
-        {
-            if world.shared.names.broadcasts(client)
+            && world.shared.names.broadcasts(client)
                 && !self.pulled.iter().any(|of| (of.0, of.1) == (client, queue))
             {
                 self.reader(reader_of(world, client)).pass(
@@ -207,7 +206,6 @@ impl Feed {
                     Moved::Positioned,
                 );
             }
-        }
         match record.fact {
             Fact::QueueAdded { client, queue, offset }
             | Fact::OffsetCorrected { client, queue, corrected: offset, .. } => {
@@ -273,11 +271,10 @@ impl Feed {
             PopFact::Received { client, msg, .. } => self.hold(world, record.event, client, msg),
             PopFact::ActFailed { client, msg, act: ActKind::Ack, next_ms: None, .. } => {
                 self.on_ack_answered(world, record, client, msg);
-                if let Some(entry) = self.reader(reader_of(world, client)).entry_by(client, msg) {
-                    if !entry.discarded.contains(&record.event) {
+                if let Some(entry) = self.reader(reader_of(world, client)).entry_by(client, msg)
+                    && !entry.discarded.contains(&record.event) {
                         entry.discarded = record.event..u32::MAX;
                     }
-                }
             }
             PopFact::DeadOnReceive { group, msg, .. } => {
                 self.reader((group, None)).dead_letter(record, msg);

@@ -204,11 +204,10 @@ impl Root {
             return;
         };
         // A question that a slide has revealed is still open to the learner.
-        if let Stop::Question(ask) = stop {
-            if self.play.answers().is_skipped(ask) {
+        if let Stop::Question(ask) = stop
+            && self.play.answers().is_skipped(ask) {
                 self.play.answers_mut().take_back(ask);
             }
-        }
         if !stop.is_closing() || !self.has_diverged() {
             self.play.jump_to(at_ms);
         }

@@ -22,11 +22,9 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let cue = context.cue;
     if let Some((queue, text)) =
         cue.playground.as_ref().and_then(|playground| playground.held_lock.as_ref())
-    {
-        if let Some(lock) = picture.lock(*queue) {
+        && let Some(lock) = picture.lock(*queue) {
             point(picture, text, None, lock, false);
         }
-    }
     let mut drawn =
         cue.targets.iter().enumerate().filter_map(|(rank, t)| Some((rank, picture.locate(*t)?)));
     let Some((rank, subject)) = drawn.next().filter(|_| cue.is_settled) else { return };

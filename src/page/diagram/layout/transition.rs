@@ -290,11 +290,10 @@ fn nodes(from: &Picture, to: &Picture, scale: f64, is_wanted: fn(&Anchor) -> boo
 fn take_turns(tracks: &mut [Track]) -> f64 {
     let mut places = Vec::new();
     for track in tracks.iter() {
-        if let Track::Stays { from, to, .. } = track {
-            if from.is_blocked() != to.is_blocked() {
+        if let Track::Stays { from, to, .. } = track
+            && from.is_blocked() != to.is_blocked() {
                 places.push(Rect { h: 2.0 * to.rect.h, ..to.rect });
             }
-        }
     }
     places.order_by_key(|rect| rect.x as usize);
 

@@ -56,11 +56,10 @@ impl Continuity {
         conditions: &ViewConditions,
         position_ms: f64,
     ) -> &'a Picture {
-        if let Some((last, earlier)) = self.last.replace((Rc::clone(drawing), conditions.clone())) {
-            if last != *drawing {
+        if let Some((last, earlier)) = self.last.replace((Rc::clone(drawing), conditions.clone()))
+            && last != *drawing {
                 self.follow(&last, &earlier, drawing, conditions);
             }
-        }
 
         self.shown = match &self.change {
             Some(change) => Some(change.transition.at(change.elapsed_ms)),

@@ -139,8 +139,7 @@ impl SignBuilder<'_> {
         // The token of a failing message has its own count.
         if let Some((decision, count @ 1..)) =
             wait.repeated.filter(|(one, _)| !matches!(one.kind, Kind::Failed | Kind::Retried))
-        {
-            if let Some(card) = decision.client.and_then(|id| picture.at(&Anchor::Consumer(id))) {
+            && let Some(card) = decision.client.and_then(|id| picture.at(&Anchor::Consumer(id))) {
                 let look = self.result(decision, Some(count));
                 let sign = look[0].rect;
                 let edge = (card.centre().0, card.bottom() - metrics.pad());
@@ -150,7 +149,6 @@ impl SignBuilder<'_> {
                 let effect = Effect::Badge { place, look, is_solid: true };
                 self.animations.push(Animation { cause: Cause::Wait, effect });
             }
-        }
     }
 
     /// Returns the place at which a decision is made.

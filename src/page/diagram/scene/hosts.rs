@@ -50,11 +50,10 @@ fn role(source: &Source<'_>, views: &[DiagramView], id: BrokerId) -> Status {
     let text = source.diagram_text();
     let broker = source.system().broker(id);
     let mut words = Vec::new();
-    if let Some(topic) = views.first().and_then(|view| view.topic.as_ref()) {
-        if views.iter().all(|view| view.topic.as_ref() == Some(topic)) {
+    if let Some(topic) = views.first().and_then(|view| view.topic.as_ref())
+        && views.iter().all(|view| view.topic.as_ref() == Some(topic)) {
             words = vec![text.topic(&topic.name, type_name(topic.kind)), topic.name.to_string()];
         }
-    }
 
     if source.world.shared.names.slaves_of(id).next().is_some() {
         if source.cue.is_lesson && broker.waits_for_slaves() {

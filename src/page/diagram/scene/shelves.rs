@@ -143,12 +143,11 @@ pub(crate) fn dead_letters(source: &Source<'_>, views: &[DiagramView]) -> Option
     let titles = owned.into_iter().chain([title.to_owned()]).collect();
     let chips = chips(source, view, &|at| matches!(at, TokenLocation::Tray { .. }));
     let mut shelf = shelf(source, ShelfKind::Dead, titles, view.tray.count, chips);
-    if let ([only], Some(group)) = (&shelf.strip.chips[..], group_of(view)) {
-        if let Some(attempt) = last_attempt(source, group, only.name.msg) {
+    if let ([only], Some(group)) = (&shelf.strip.chips[..], group_of(view))
+        && let Some(attempt) = last_attempt(source, group, only.name.msg) {
             let words = source.diagram_text().after_attempt(&only.name.label, attempt);
             shelf.status.words.insert(0, words.into());
         }
-    }
     Some(Shelf { is_of_other_group: view.group != views[0].group, ..shelf })
 }
 

@@ -201,8 +201,8 @@ pub(super) fn long_polls(source: &ChartSource<'_>, own: MessageQueue) -> ChartRo
             _ => continue,
         };
 
-        if ends {
-            if let Some(bar) = row.end(at_ms, None) {
+        if ends
+            && let Some(bar) = row.end(at_ms, None) {
                 bar.add_duration();
                 let held_ms = bar.until_ms - bar.from_ms;
                 let reason = match fact {
@@ -214,7 +214,6 @@ pub(super) fn long_polls(source: &ChartSource<'_>, own: MessageQueue) -> ChartRo
                     bar.add_detail(reason);
                 }
             }
-        }
         if starts {
             row.start(at_ms, BarKind::Waiting, text.held());
         }

@@ -141,11 +141,10 @@ impl Film {
             found.push("a token has arrived before it travels".to_owned());
         }
 
-        if let Action::Decide(decisions) = &motion.action {
-            if !decisions.iter().all(|decision| self.is_true(*decision, drawing)) {
+        if let Action::Decide(decisions) = &motion.action
+            && !decisions.iter().all(|decision| self.is_true(*decision, drawing)) {
                 found.push("a sign has no fact".to_owned());
             }
-        }
         found
     }
 

@@ -25,8 +25,8 @@ fn slow_tab() -> Tab {
 fn hash_at(at_ms: i64) -> u64 {
     let mut player = Tab::lesson(LESSON).player;
     player.seek_time(at_ms);
-    let hash = player.data().session.hash();
-    hash
+    
+    player.data().session.hash()
 }
 
 #[test]

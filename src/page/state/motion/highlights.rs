@@ -207,11 +207,10 @@ fn earlier_decisions(ahead: &Lookahead<'_>, first: usize, interest: &Interest) -
         // From one step to the next, only the refusals of a lock are counted on.
         let is_answer =
             matches!(run.facts[index].fact, Fact::LockRefused { .. } | Fact::LockGranted { .. });
-        if interest.is_live || is_answer {
-            if let Some(decision) = Decision::of(&run, index) {
+        if (interest.is_live || is_answer)
+            && let Some(decision) = Decision::of(&run, index) {
                 latest.record(decision, run.world);
             }
-        }
     }
 
     latest.0.retain(|(last, _)| match last.kind {

@@ -69,11 +69,10 @@ impl Index {
             let name = Term::Name(word.clone());
             if self.postings.contains_key(&name) {
                 *term = name;
-            } else if range.end == query.len() && word.len() >= MIN_PREFIX_BYTES {
-                if let Some(completed) = self.complete(&word) {
+            } else if range.end == query.len() && word.len() >= MIN_PREFIX_BYTES
+                && let Some(completed) = self.complete(&word) {
                     *term = completed.clone();
                 }
-            }
         }
         terms
     }

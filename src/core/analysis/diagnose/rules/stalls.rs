@@ -432,11 +432,10 @@ pub(super) fn obstacle(case: &Case<'_>) -> Option<Attribution> {
         _ => return None,
     };
     // The rules for stalls also say why no slave takes over.
-    if let (Reason::BrokerDown { broker, .. }, Detail::Idle(_)) = (reason, &case.one.detail) {
-        if replicas::standby(observer.run.world, group, broker).is_some() {
+    if let (Reason::BrokerDown { broker, .. }, Detail::Idle(_)) = (reason, &case.one.detail)
+        && replicas::standby(observer.run.world, group, broker).is_some() {
             return None;
         }
-    }
     let since = case.history.first_copy().map(|(stored, ..)| stored).or(case.history.accepted())?;
     let problem =
         Cause::Stands { msg, group, reason, waited_ms: observer.until_ms - observer.at_ms(since) };

@@ -112,11 +112,10 @@ fn orderly(
         return Reason::Uncommitted { client: id };
     }
     let by_group = world.shared.model.blocking == Blocking::MessageGroup;
-    if by_group {
-        if let Some(reason) = held_by_group(world, client, entry, &own) {
+    if by_group
+        && let Some(reason) = held_by_group(world, client, entry, &own) {
             return reason;
         }
-    }
     let head = match by_group {
         // The running call must end first; then the lowest offset of an unblocked group is taken.
         true => called().min_by_key(|m| m.offset).copied().or(ahead),

@@ -545,15 +545,14 @@ impl Producer {
             return false;
         }
         sending.attempt += 1;
-        if !keyed {
-            if let Some(queue) = self.choose_again(sending.thread, sending.queue) {
+        if !keyed
+            && let Some(queue) = self.choose_again(sending.thread, sending.queue) {
                 let id = match self.mode {
                     SendMode::Sync => queue.id,
                     SendMode::Async => sending.queue.id,
                 };
                 sending.queue = MessageQueue { id, ..queue };
             }
-        }
         true
     }
 }

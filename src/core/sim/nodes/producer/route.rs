@@ -52,11 +52,10 @@ impl PublishInfo {
             *index = round_robin.index();
             queues[next as usize]
         };
-        if let Some(avoid) = avoid {
-            if let Some(other) = (0..count).map(|_| step()).find(|q| q.broker != avoid) {
+        if let Some(avoid) = avoid
+            && let Some(other) = (0..count).map(|_| step()).find(|q| q.broker != avoid) {
                 return Some(other);
             }
-        }
         Some(step())
     }
 }

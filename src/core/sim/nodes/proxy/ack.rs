@@ -68,11 +68,10 @@ impl Proxy {
         if let Some(code) = self.failing(kind) {
             return refuse(self, shared, code);
         }
-        if let Act::Change(ms) = act {
-            if let Err(code) = validate::check_change_invisible(&shared.model, ms) {
+        if let Act::Change(ms) = act
+            && let Err(code) = validate::check_change_invisible(&shared.model, ms) {
                 return refuse(self, shared, code);
             }
-        }
         // An empty handle cannot be read (`ReceiptHandle.decode`).
         let Some(handle) = handle else {
             return refuse(self, shared, GrpcCode::InternalServerError);

@@ -117,7 +117,7 @@ impl DelayTable {
     pub fn compute_delay_level(&self, interval_ms: Ms) -> i32 {
         (1..)
             .zip(&self.delays_ms)
-            .find(|(_, &delay)| delay > interval_ms)
+            .find(|&(_, &delay)| delay > interval_ms)
             .map_or(self.max_level, |(level, _)| level)
     }
 }

@@ -128,11 +128,10 @@ fn processed(context: &Context<'_>, picture: &mut Picture, heights: &Heights, ar
     let mut shown = strongest(rows.iter().map(|row| row.rank), heights.row_lines * per_line);
 
     // The rows of two consumer groups go below their consumers.
-    if let [first, second, third, _] = shown[..] {
-        if rows[first].group == rows[second].group && rows[second].group != rows[third].group {
+    if let [first, second, third, _] = shown[..]
+        && rows[first].group == rows[second].group && rows[second].group != rows[third].group {
             shown.swap(1, 2);
         }
-    }
 
     let heading = area.take_top(picture.metrics.line());
     let hidden =

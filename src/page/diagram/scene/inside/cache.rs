@@ -194,11 +194,10 @@ fn pull_status(
     is_cut: bool,
 ) -> Status {
     let text = source.inside_text();
-    if let Some(Hindrance::Reset { .. }) = process.hindrance(queue) {
-        if let Some(offset) = source.past.reset_offset(process.group, queue) {
+    if let Some(Hindrance::Reset { .. }) = process.hindrance(queue)
+        && let Some(offset) = source.past.reset_offset(process.group, queue) {
             return waiting(text.resumes_at(offset));
         }
-    }
 
     let count = text.cached(count);
     let (reason, short) = match process.pull_pause(queue) {

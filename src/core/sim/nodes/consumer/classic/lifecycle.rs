@@ -30,7 +30,7 @@ impl Client {
     }
 
     /// Masters that the routes of its topics name, in order.
-    pub(super) fn brokers(&self) -> impl Iterator<Item = BrokerId> {
+    pub(super) fn brokers(&self) -> impl Iterator<Item = BrokerId> + use<> {
         let mut all: Vec<BrokerId> =
             self.routes.values().flat_map(|queues| queues.iter().map(|q| q.broker)).collect();
         all.order();

@@ -62,11 +62,10 @@ impl Client {
             return false;
         }
         worker.next.push_back(*timer);
-        if let ClientTimer::ConsumeLater { queue, serial } = *timer {
-            if let Some(entry) = self.entry(queue, serial) {
+        if let ClientTimer::ConsumeLater { queue, serial } = *timer
+            && let Some(entry) = self.entry(queue, serial) {
                 entry.task = Task::Queued;
             }
-        }
         true
     }
 
