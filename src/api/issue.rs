@@ -3,11 +3,11 @@
 use lockstep_analysis::limits::limit_report;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::limits::LimitsText;
-use lockstep_i18n::{diagnostics, input, Locale};
+use lockstep_i18n::{Locale, diagnostics, input};
 use lockstep_scenario::{Diagnostic, Span, Untested, Warning};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 /// An error or a warning.
 #[derive(Clone, Debug)]

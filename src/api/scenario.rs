@@ -1,11 +1,11 @@
 //! A compiled scenario with its source, and the warnings and errors about it.
 
-use lockstep_analysis::explain::{resolve_later_subject, resolve_subject, About, Run};
+use lockstep_analysis::explain::{About, Run, resolve_later_subject, resolve_subject};
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explain::unnamed;
 use lockstep_scenario::{
-    check, fail_untested, warnings, Evidence, Lang, LessonStep, Program, State, Untested, Verdict,
+    Evidence, Lang, LessonStep, Program, State, Untested, Verdict, check, fail_untested, warnings,
 };
 use lockstep_sim::session::Session;
 

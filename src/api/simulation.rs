@@ -6,7 +6,7 @@ use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::input;
 use lockstep_scenario::spelling::unify_line_breaks;
-use lockstep_scenario::{load, recognize, Evidence};
+use lockstep_scenario::{Evidence, load, recognize};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use serde_json::Value;
@@ -17,7 +17,7 @@ use crate::json::explanation::explanations_json;
 use crate::json::order::add_order;
 use crate::json::state::state_json;
 use crate::json::summary::summary_json;
-use crate::{json, statement, Issue, Scenario};
+use crate::{Issue, Scenario, json, statement};
 
 /// A run of a scenario and a position in it. An operation that fails changes neither.
 pub struct Simulation {

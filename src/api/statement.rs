@@ -1,10 +1,10 @@
 //! Adding a timed statement to a scenario. Positions in errors refer to the statement.
 
 use lockstep_i18n::sentence::Speaker;
-use lockstep_i18n::{diagnostics, Locale};
+use lockstep_i18n::{Locale, diagnostics};
 use lockstep_scenario::spelling::is_line_break;
 use lockstep_scenario::{
-    extend_run, load, normalize, parse, write_time, Diagnostic, Program, Span, MARGIN_MS,
+    Diagnostic, MARGIN_MS, Program, Span, extend_run, load, normalize, parse, write_time,
 };
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::world::World;

@@ -10,7 +10,7 @@ use lockstep_view::compare::{
 };
 
 use crate::sentence::Speaker;
-use crate::{clock, Locale};
+use crate::{Locale, clock};
 
 crate::catalogue! {
     /// Texts of the comparison view.

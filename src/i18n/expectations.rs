@@ -4,7 +4,7 @@ use lockstep_scenario::{Evidence, Instead, Judged, Verdict};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 
 use super::sentence::Speaker;
-use super::{clock, number, Locale};
+use super::{Locale, clock, number};
 
 /// Maximum number of labels printed for a sequence.
 const SEQUENCE_MAX: usize = 24;

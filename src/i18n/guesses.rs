@@ -1,6 +1,6 @@
 //! Corrections for natural guesses at the scenario language.
 
-use lockstep_scenario::{parse_label, Diagnostic, DiagnosticKind, Expected, NameKind};
+use lockstep_scenario::{Diagnostic, DiagnosticKind, Expected, NameKind, parse_label};
 
 use crate::Locale;
 

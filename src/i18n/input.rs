@@ -2,13 +2,13 @@
 //! caller adds the position.
 
 use lockstep_scenario::{
-    quote, write_time, Diagnostic, DiagnosticKind, Fix, InputError, NotModelled, Warning,
-    WarningKind,
+    Diagnostic, DiagnosticKind, Fix, InputError, NotModelled, Warning, WarningKind, quote,
+    write_time,
 };
 use lockstep_sim::model::{Constant, Unit};
 
-use super::diagnostics::ProblemText;
 use super::Locale;
+use super::diagnostics::ProblemText;
 
 crate::catalogue! {
     /// Input errors and warnings. Text between backticks is scenario source.

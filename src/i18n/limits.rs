@@ -2,8 +2,8 @@
 
 use lockstep_analysis::limits::{Activity, LimitReport, RejectedPolls};
 use lockstep_sim::session::RunLimit;
-use lockstep_sim::world::capacity::Capacity;
 use lockstep_sim::world::World;
+use lockstep_sim::world::capacity::Capacity;
 
 use crate::{clock, number};
 

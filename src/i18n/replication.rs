@@ -110,11 +110,7 @@ impl Speaker<'_> {
     pub(crate) fn no_lock_quorum(&self, master: BrokerId) -> String {
         let (text, name) = (ReplicationText(self.locale), self.party(Party::Broker(master)));
         let config = self.world.brokers[master.index()].replica_config(&self.world.shared);
-        if config.slave_acts_as_master {
-            text.no_quorum(name)
-        } else {
-            text.no_peers(name)
-        }
+        if config.slave_acts_as_master { text.no_quorum(name) } else { text.no_peers(name) }
     }
 
     pub(crate) fn send_status(&self, msg: &str, status: SendStatus) -> String {

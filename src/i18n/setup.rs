@@ -205,7 +205,7 @@ impl SetupText {
                 _ => {
                     return value
                         .strip_suffix(" times")
-                        .map_or(value.to_owned(), |count| self.first_attempts(count))
+                        .map_or(value.to_owned(), |count| self.first_attempts(count));
                 }
             },
             (Key::RollingRestart, "never") => ("None", "不重启"),
@@ -284,7 +284,7 @@ pub fn presets(locale: Locale) -> impl Iterator<Item = (&'static str, String)> {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_scenario::{load, warnings, Setup};
+    use lockstep_scenario::{Setup, load, warnings};
     use lockstep_sim::protocol::fact::Fact;
     use lockstep_sim::session::Session;
 

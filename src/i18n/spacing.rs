@@ -43,9 +43,9 @@ fn is_chinese(character: char) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use crate::Locale;
     use crate::live::LiveText;
     use crate::tracks::TrackText;
-    use crate::Locale;
 
     #[test]
     fn only_a_latin_value_has_spaces_around_it() {

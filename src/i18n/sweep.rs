@@ -3,7 +3,7 @@
 
 use lockstep_analysis::summary::Figures;
 use lockstep_analysis::sweep::{
-    Bottleneck, Point, Sweep, SweepError, Throughput, Trial, MAX_VALUES,
+    Bottleneck, MAX_VALUES, Point, Sweep, SweepError, Throughput, Trial,
 };
 use lockstep_scenario::{Parameter, SetupError};
 use serde::{Deserialize, Serialize};
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::findings::FindingText;
 use crate::setup::SetupText;
 use crate::summary::{FigureText, NO_VALUE};
-use crate::{clock, number, Locale};
+use crate::{Locale, clock, number};
 
 crate::catalogue! {
     /// Texts of sizing.

@@ -1,6 +1,6 @@
 //! Texts of measured symptoms and their causes.
 
-use lockstep_analysis::diagnose::{causes_for, Cause, Observation, SymptomKind};
+use lockstep_analysis::diagnose::{Cause, Observation, SymptomKind, causes_for};
 use lockstep_analysis::explain::{Explanation, Run};
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::model::Version;

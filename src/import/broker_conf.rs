@@ -6,13 +6,13 @@ use lockstep_scenario::write_constant;
 use lockstep_sim::model::{Constant, Model, Unit, Version};
 use lockstep_sim::protocol::property::PropertyKind;
 
-use crate::properties::{pairs, Pair};
+use crate::Status;
+use crate::properties::{Pair, pairs};
 use crate::reader::Reader;
 use crate::report::excerpt;
 use crate::setting::Setting;
 use crate::source::{Format, Input};
 use crate::system::Owner;
-use crate::Status;
 
 /// The broker's keys that are constants of the model, with the same names and units.
 const CONSTANTS: [&str; 30] = [

@@ -1,7 +1,7 @@
 //! The settings of clients, by the names that RocketMQ and Spring give them.
 
-use crate::reader::{relaxed, Reader};
-use crate::report::{excerpt, At};
+use crate::reader::{Reader, relaxed};
+use crate::report::{At, excerpt};
 use crate::setting::{Quantity, Setting};
 use crate::system::{Known, Member, Owner};
 

@@ -1,12 +1,12 @@
 //! Fills the gaps of a [`System`](crate::system::System): it asks about what affects order, and
 //! lists the rest as assumed.
 
+use crate::Status;
 use crate::reader::Reader;
 use crate::setting::{Quantity, Setting};
 use crate::system::{
     Api, Client, Filter, Group, Known, Member, Owner, Routing, Send, Subscription, Topic,
 };
-use crate::Status;
 
 /// The queue count that a producer requests for a topic that is created automatically.
 const AUTO_CREATED_QUEUES: i64 = 4;

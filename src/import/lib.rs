@@ -32,7 +32,7 @@ mod write;
 mod yaml;
 
 use lockstep_i18n::import::ImportText;
-use lockstep_i18n::{number, Locale};
+use lockstep_i18n::{Locale, number};
 use lockstep_scenario::load;
 pub use project::Project;
 use reader::Reader;

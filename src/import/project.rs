@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use lockstep_i18n::import::ImportText;
-use lockstep_i18n::{number, Locale};
+use lockstep_i18n::{Locale, number};
 
-use crate::source::{file_name, foreign_language, is_build_file, module, Format, Source};
+use crate::source::{Format, Source, file_name, foreign_language, is_build_file, module};
 
 /// Directories of build output and dependencies.
 const SKIPPED: [&str; 5] = ["target", "node_modules", "venv", "site-packages", "__pycache__"];

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_i18n::import::ImportText;
 use lockstep_i18n::Locale;
+use lockstep_i18n::import::ImportText;
 
-use crate::report::{excerpt, is_private, At, Report};
+use crate::report::{At, Report, excerpt, is_private};
 use crate::setting::{Quantity, Setting};
 use crate::system::{
     Filter, Group, Known, Member, Owner, Send, Stored, Subscription, System, Tag, Topic,
 };
-use crate::{write, Status};
+use crate::{Status, write};
 
 /// The most topics, consumer groups, members of a group and sends that are reviewed.
 const MAX_ITEMS: usize = 500;
@@ -146,10 +146,11 @@ impl<'a> Reader<'a> {
     /// Returns the index of a topic, which is added if it is new. RocketMQ's own are left out.
     pub(crate) fn topic(&mut self, name: Name, at: At) -> Option<usize> {
         if let Name::Given(name) = &name
-            && SYSTEM_TOPICS.iter().any(|prefix| name.starts_with(prefix)) {
-                self.left_out(at, self.text.system_topic(&excerpt(name)));
-                return None;
-            }
+            && SYSTEM_TOPICS.iter().any(|prefix| name.starts_with(prefix))
+        {
+            self.left_out(at, self.text.system_topic(&excerpt(name)));
+            return None;
+        }
         let checked = self
             .checked_name("topic", name, at)
             .or_else(|placeholder| self.report.ask_topic_name(&placeholder, at).ok_or(placeholder));

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_i18n::import::ImportText;
 use lockstep_i18n::Locale;
+use lockstep_i18n::import::ImportText;
 
 use crate::reader::is_legal_name;
 use crate::{Entry, Question, Status, UnknownTopic};

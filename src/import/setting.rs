@@ -74,11 +74,7 @@ impl Quantity {
 
 /// Writes a time in ms, or the bare number if the language has no such time.
 fn time(ms: i64) -> String {
-    if (0..=i64::from(i32::MAX)).contains(&ms) {
-        write_time(ms)
-    } else {
-        format!("{ms}ms")
-    }
+    if (0..=i64::from(i32::MAX)).contains(&ms) { write_time(ms) } else { format!("{ms}ms") }
 }
 
 impl Setting {

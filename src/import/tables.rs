@@ -1,13 +1,13 @@
 //! The broker's JSON tables, routes, `rmq-proxy.json`, and the configurations that `mqadmin` prints.
 //! Each object is recognised by its own fields.
 
+use crate::Status;
 use crate::client_settings::switch;
-use crate::objects::{objects, Field, Object};
+use crate::objects::{Field, Object, objects};
 use crate::reader::{Name, Reader};
-use crate::report::{excerpt, At};
+use crate::report::{At, excerpt};
 use crate::setting::{Quantity, Setting};
 use crate::system::Owner;
-use crate::Status;
 
 const SYSTEM_TOPICS: [&str; 7] = [
     "TBW102",
@@ -171,7 +171,7 @@ fn is_system_group(name: &str) -> bool {
 pub(crate) fn group_setting(group: usize, key: &str, value: &str, at: At, reader: &mut Reader<'_>) {
     let setting = match (key, switch(value), value.parse()) {
         ("consumeEnable", Some(true), _) => {
-            return reader.read(Owner::Group(group), "consumeEnable", at)
+            return reader.read(Owner::Group(group), "consumeEnable", at);
         }
         ("consumeEnable", Some(false), _) => {
             return reader.left_out(at, reader.text.value_not_modelled(key, "false"));

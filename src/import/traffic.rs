@@ -9,7 +9,7 @@ use crate::key::KeyParts;
 use crate::review::{asks_for_order, needs_order};
 use crate::setting::Setting;
 use crate::system::{Api, Context, Delay, Filter, Known, Owner, Routing, Send, System, Tag};
-use crate::write::{message_options, Names};
+use crate::write::{Names, message_options};
 
 /// The traffic of each producer lasts a minute.
 const LOAD: &str = "600 messages";

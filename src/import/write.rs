@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use lockstep_scenario::{format, quote, write_time, GRAMMAR};
+use lockstep_scenario::{GRAMMAR, format, quote, write_time};
 use lockstep_sim::world::capacity::Capacity;
 
+use crate::Status;
 use crate::reader::Reader;
 use crate::review::asks_for_order;
 use crate::setting::{Quantity, Setting};
@@ -13,7 +14,6 @@ use crate::system::{
     Client, Delay, Filter, HandOff, Member, Owner, Routing, Send, Subscription, System, Tag,
 };
 use crate::traffic::Traffic;
-use crate::Status;
 
 /// The most topics, consumer groups and producers in a scenario.
 const MAX_NAMES: usize = 12;
@@ -39,11 +39,7 @@ pub(crate) fn name(text: &str) -> String {
 }
 
 pub(crate) fn listener(is_orderly: bool) -> &'static str {
-    if is_orderly {
-        "orderly"
-    } else {
-        "concurrent"
-    }
+    if is_orderly { "orderly" } else { "concurrent" }
 }
 
 pub(crate) fn client(client: Client) -> Option<&'static str> {

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saphyr_parser::{Event, Parser};
 
+use crate::Status;
 use crate::properties::Pair;
 use crate::reader::Reader;
 use crate::report::At;
 use crate::source::{Format, Input};
-use crate::Status;
 
 const MAX_DEPTH: usize = 16;
 const MAX_BROKEN_BLOCKS: usize = 3;
@@ -45,11 +45,7 @@ fn blocks(text: &str) -> Option<String> {
         if indent(line) == 0 && !line.trim().is_empty() && !line.starts_with('#') {
             is_inside = key(line).is_some() || line.starts_with("---");
         }
-        if is_inside {
-            line
-        } else {
-            ""
-        }
+        if is_inside { line } else { "" }
     });
     Some(lines.flat_map(|line| [line, "\n"]).collect())
 }

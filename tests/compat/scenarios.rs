@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use lockstep_scenario::{check, load, play, Evidence, State};
+use lockstep_scenario::{Evidence, State, check, load, play};
 
 use super::corrections::as_released;
 

@@ -1,6 +1,6 @@
 //! Released `show` lines keep their meaning. They do not affect the run, so its hash cannot tell.
 
-use lockstep_scenario::{load, Part, Presentation, Subject};
+use lockstep_scenario::{Part, Presentation, Subject, load};
 
 const SOURCE: &str = include_str!("../data/compat/scenarios/show-parts.scn");
 

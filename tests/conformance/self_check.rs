@@ -1,8 +1,8 @@
 //! Checks that the suite rejects cases which would pass without proving anything.
 
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
-use crate::suite::{judge, Case, Verdict};
+use crate::suite::{Case, Verdict, judge};
 
 /// Unsound cases, each with a part of the message that has to reject it.
 fn unsound_cases() -> [(Value, &'static str); 5] {

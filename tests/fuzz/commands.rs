@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
-use lockstep_sim::model::{Model, Version, CONSTANTS};
+use lockstep_sim::model::{CONSTANTS, Model, Version};
 use lockstep_sim::protocol::command::{
     Attempts, Command, FromWhere, GroupSetting, HandlerRule, Label, Load, MessageSpec, ResetTarget,
     Selector, SendMode, Subscription, TransactionScript,

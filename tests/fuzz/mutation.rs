@@ -1,6 +1,6 @@
 //! Runs a fuzz target on its corpus and on seeded mutations. `LOCKSTEP_FUZZ_RUNS` sets their number.
 
-use std::panic::{catch_unwind, AssertUnwindSafe};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 
 use super::rng::Rng;

@@ -7,7 +7,7 @@ use lockstep_scenario::{
     compile, completions, decode, format, load, marks, parse, recognize, warnings,
 };
 
-use super::commands::{drive, Bytes};
+use super::commands::{Bytes, drive};
 
 /// Longest scenario text, in bytes.
 const LONGEST_TEXT: usize = 4_096;

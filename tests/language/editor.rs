@@ -25,9 +25,11 @@ fn names_and_keywords_are_offered_where_they_fit() {
     assert_eq!(suggested("at 3s cut c1 from b"), ["broker"]);
     assert_eq!(suggested("model 5."), ["5.3", "5.5", "5.1"]);
     assert!(suggested("expect A1 h").contains(&"handled".to_owned()));
-    assert!(suggested("s")
-        .iter()
-        .eq(["seed", "set", "series", "source", "see", "show", "solved"].iter()));
+    assert!(
+        suggested("s")
+            .iter()
+            .eq(["seed", "set", "series", "source", "see", "show", "solved"].iter())
+    );
     assert!(completions("", 1, 1).iter().any(|c| c.text == "title" && c.meaning.is_some()));
 }
 

@@ -1,7 +1,7 @@
 //! Tests of expectation results and their descriptions against simulated runs.
 
-use lockstep_i18n::expectations::happened;
 use lockstep_i18n::Locale;
+use lockstep_i18n::expectations::happened;
 use lockstep_sim::session::Session;
 
 use super::*;
@@ -157,8 +157,10 @@ fn failures_describe_the_observed_outcome() {
         description("A2 handled and max-offset of q1 is 0"),
         description("max-offset of q1 is 0")
     );
-    assert!(description("A2 delivered 4 times")
-        .starts_with("The event occurred 3 times. 00:03.000 c1 starts processing A2"));
+    assert!(
+        description("A2 delivered 4 times")
+            .starts_with("The event occurred 3 times. 00:03.000 c1 starts processing A2")
+    );
     assert!(
         description("q0 owned by nobody at 5s in billing").starts_with("The queue was owned by c1")
     );
@@ -166,8 +168,10 @@ fn failures_describe_the_observed_outcome() {
         description("max-offset of q1 is 0"),
         "The actual value was 1. 00:03.000 B1 was stored in q1 at offset 0."
     );
-    assert!(description("delivered exactly A1 A2 A3 in q0")
-        .starts_with("The actual order was A1 A2 A2 A2 A3. 00:04.000 c1 starts processing A2"));
+    assert!(
+        description("delivered exactly A1 A2 A3 in q0")
+            .starts_with("The actual order was A1 A2 A2 A2 A3. 00:04.000 c1 starts processing A2")
+    );
     assert_eq!(description("order broken"), "No ordering violation occurred.");
     assert_eq!(
         description("3 messages handled"),

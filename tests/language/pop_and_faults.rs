@@ -1,8 +1,8 @@
 //! Tests of gRPC/POP, broker, fault and offset reset statements, and of their diagnostics.
 
+use lockstep_i18n::Locale;
 use lockstep_i18n::expectations::happened;
 use lockstep_i18n::sentence::Speaker;
-use lockstep_i18n::Locale;
 
 use super::*;
 

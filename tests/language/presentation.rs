@@ -377,7 +377,9 @@ fn a_step_declares_a_time_chart() {
 #[test]
 fn a_chart_that_starts_after_its_step_has_a_warning() {
     let found = |period: &str| {
-        let source = format!("topic t 1 queue\nproducer p1\nat 1s p1 sends A1\nrun until 20s\nbeat 5s Sent.\nshow since {period}, message A1\n");
+        let source = format!(
+            "topic t 1 queue\nproducer p1\nat 1s p1 sends A1\nrun until 20s\nbeat 5s Sent.\nshow since {period}, message A1\n"
+        );
         Vec::from_iter(
             lockstep_scenario::warnings(&source, None)
                 .iter()

@@ -20,8 +20,7 @@ fn found(text: &str) -> Vec<(WarningKind, &str)> {
 
 #[test]
 fn a_scenario_that_tests_what_it_says_has_no_warning() {
-    let expected =
-        "expect order kept in A\nexpect one owner per queue\nexpect A1 handled before 1h\n\
+    let expected = "expect order kept in A\nexpect one owner per queue\nexpect A1 handled before 1h\n\
                     expect no message dead-lettered\nbeat 1s A text\n  at the end, see below.\n";
     assert_eq!(found(&format!("{HEAD}{SEND}{expected}")), []);
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::{env, fs};
 
-use lockstep_scenario::{load, Annotations, Lang, Program, Text};
+use lockstep_scenario::{Annotations, Lang, Program, Text, load};
 
 use crate::support::{program, texts};
 

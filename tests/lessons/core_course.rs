@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_i18n::glossary::{pieces, Piece};
 use lockstep_i18n::Locale;
+use lockstep_i18n::glossary::{Piece, pieces};
 use lockstep_scenario::{load, play, solution, solution_with};
 
 use super::options::is_slider;

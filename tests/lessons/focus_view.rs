@@ -1,9 +1,9 @@
 //! Every lesson works in the focus view: it marks what its steps describe, its fixed run has a
 //! caption, and its captions do not rely on the workbench's panels.
 
-use lockstep_i18n::panel::PanelText;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{load, play, Lang, Presentation, Program, Subject, Text};
+use lockstep_i18n::panel::PanelText;
+use lockstep_scenario::{Lang, Presentation, Program, Subject, Text, load, play};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;

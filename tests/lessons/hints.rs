@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use lockstep_scenario::{achieved, apply_hint, load, play, solution, Evidence, Lang};
+use lockstep_scenario::{Evidence, Lang, achieved, apply_hint, load, play, solution};
 
 /// Follows the last hints of a lesson and returns the failures.
 fn faults(name: &str, text: &str) -> Vec<String> {

@@ -1,6 +1,6 @@
 //! Every lesson says how to apply it, can be found by keywords, and has no warning.
 
-use lockstep_scenario::{load, play, warnings, Evidence, Lang};
+use lockstep_scenario::{Evidence, Lang, load, play, warnings};
 
 use crate::support;
 

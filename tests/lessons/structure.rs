@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use lockstep_scenario::{
-    check, missing_translations, parse, play, solution, Evidence, Lang, Program, State,
+    Evidence, Lang, Program, State, check, missing_translations, parse, play, solution,
 };
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::runtime::names::TopicUse;

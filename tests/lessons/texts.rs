@@ -3,10 +3,10 @@
 //! enough to read in one go, a glossary term is used by the lesson or chapter that teaches it, and
 //! every state on the diagram has a glossary term.
 
-use lockstep_i18n::glossary::{pieces, Piece, TERMS};
-use lockstep_i18n::picker::Chapter;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{load, Ask, Lang, Program, Text};
+use lockstep_i18n::glossary::{Piece, TERMS, pieces};
+use lockstep_i18n::picker::Chapter;
+use lockstep_scenario::{Ask, Lang, Program, Text, load};
 
 use crate::support;
 

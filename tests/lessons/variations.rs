@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use lockstep_i18n::expectations::happened;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{achieved, check, load, play, Evidence, Program, State};
+use lockstep_i18n::expectations::happened;
+use lockstep_scenario::{Evidence, Program, State, achieved, check, load, play};
 
 use super::core_course::is_core;
 

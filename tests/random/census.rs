@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, MsgId, TopicId};
 use lockstep_sim::nodes::broker::Broker;
 use lockstep_sim::protocol::message::Record;
-use lockstep_sim::runtime::names::{TopicUse, SCHEDULE_TOPIC};
+use lockstep_sim::runtime::names::{SCHEDULE_TOPIC, TopicUse};
 use lockstep_sim::world::World;
 
 use super::shadow::Shadow;

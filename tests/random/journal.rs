@@ -11,7 +11,7 @@ use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopCommand, PopSetting, Sim
 use lockstep_sim::protocol::property::{Property, PropertyKind};
 use lockstep_sim::rules::message_type::TopicType;
 
-use super::plan::{counts_batches, Fault, Hand, Kind, Plan, Stack, Team, FAULTS_END_MS, SERIES};
+use super::plan::{FAULTS_END_MS, Fault, Hand, Kind, Plan, SERIES, Stack, Team, counts_batches};
 
 /// Time by which all faults are healed.
 pub(super) const HEALED_MS: Ms = FAULTS_END_MS + 100_000;
@@ -37,7 +37,7 @@ fn label(series: usize, number: u32) -> Label {
 fn start(name: String, plan: &Plan, team: &Team, group: &str, last: bool) -> Command {
     let kind = match team.stack {
         Stack::Orderly | Stack::Concurrent => {
-            return Command::StartConsumer { name, group: own(group), threads: None }
+            return Command::StartConsumer { name, group: own(group), threads: None };
         }
         Stack::SimpleByHand if !last => GrpcKind::Simple(SimpleMode::Scripted),
         Stack::SimpleLoop | Stack::SimpleByHand => GrpcKind::Simple(SimpleMode::Loops {

@@ -18,12 +18,12 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
-use super::anomalies::{is_reported, Anomaly};
+use super::anomalies::{Anomaly, is_reported};
 use super::census::{self, Offsets};
-use super::habits::{fate, Fate, Habits};
-use super::journal::{journal, HEALED_MS};
+use super::habits::{Fate, Habits, fate};
+use super::journal::{HEALED_MS, journal};
 use super::owners::{Client, Owners, Window};
-use super::plan::{Fault, Kind, Plan, Stack, Team, SERIES};
+use super::plan::{Fault, Kind, Plan, SERIES, Stack, Team};
 use super::shadow::Shadow;
 
 /// Time limit, long after a run normally comes to rest. The last `SimpleConsumer` alone can block a

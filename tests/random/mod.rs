@@ -25,7 +25,7 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use anomalies::Anomaly;
 use lockstep_scenario::{load, print_commands};
-use plan::{plan, Plan, Stack};
+use plan::{Plan, Stack, plan};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestError, TestRng, TestRunner};
 

@@ -10,7 +10,7 @@ use lockstep_sim::model::Version;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
-use super::plan::{digest, Plan};
+use super::plan::{Plan, digest};
 
 const SCENARIOS: &str = include_str!("../data/real_broker/code/scenarios.txt");
 /// All runs share a cluster, so each needs its own topics and group.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::Ms;
 
-use super::observe::{observe, Simulated, Streams};
+use super::observe::{Simulated, Streams, observe};
 use super::recording::{Recorded, Recording, Run};
 
 /// Time for which both runs continue after the scenario ends (`Plan.MARGIN_MS` in the driver).

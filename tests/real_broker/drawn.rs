@@ -4,7 +4,7 @@ use std::fs;
 
 use super::compare::compare;
 use super::generator;
-use super::recording::{find, path, RECORDINGS};
+use super::recording::{RECORDINGS, find, path};
 
 /// Chosen before any scenario was drawn. Another seed needs new recordings.
 const SEED: u64 = 43;

@@ -112,11 +112,7 @@ impl Client {
     }
 
     fn consumer_kind(self) -> &'static str {
-        if self == Self::GrpcFifo {
-            " grpc push"
-        } else {
-            ""
-        }
+        if self == Self::GrpcFifo { " grpc push" } else { "" }
     }
 }
 

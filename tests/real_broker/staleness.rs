@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use super::recording::{find, path, RECORDINGS};
+use super::recording::{RECORDINGS, find, path};
 
 #[test]
 fn no_recording_is_stale() {

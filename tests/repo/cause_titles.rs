@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_i18n::findings::cause_titles;
 use lockstep_i18n::Locale;
+use lockstep_i18n::findings::cause_titles;
 
 const CAUSES: &str = include_str!("../../src/core/analysis/cause.rs");
 

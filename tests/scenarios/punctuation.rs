@@ -1,7 +1,7 @@
 //! Punctuation and joining words from Latin and CJK text never change a run silently: the result
 //! is the clean run, an error or a warning.
 
-use lockstep_scenario::{load, play, unexpected_refusals, warnings, Evidence, Program};
+use lockstep_scenario::{Evidence, Program, load, play, unexpected_refusals, warnings};
 
 use super::rng::Rng;
 

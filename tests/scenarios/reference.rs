@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 
 use lockstep_analysis::explain::{Amount, Constant};
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 
 /// Set this variable to regenerate the reference.
 const UPDATE: &str = "LOCKSTEP_UPDATE";

@@ -1,6 +1,6 @@
 //! Respelling a scenario as people type, paste and save it does not change its run.
 
-use lockstep_scenario::{decode, load, Program};
+use lockstep_scenario::{Program, decode, load};
 
 use super::rng::Rng;
 use crate::support;

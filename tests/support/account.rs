@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_analysis::summary::{Account, Summary};
-use lockstep_i18n::summary::verdict;
 use lockstep_i18n::Locale;
+use lockstep_i18n::summary::verdict;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Decision, Fact};

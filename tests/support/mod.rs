@@ -3,9 +3,9 @@
 
 use std::path::{Path, PathBuf};
 
-use lockstep_i18n::expectations::happened;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{check, format, load, parse, play, Evidence, Program, State};
+use lockstep_i18n::expectations::happened;
+use lockstep_scenario::{Evidence, Program, State, check, format, load, parse, play};
 
 /// A part of a long sweep. `cargo xtask test` runs the sample, and a slow test the remainder.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 use std::path::Path;
 
 use lockstep_sim::session::Session;
-use lockstep_view::diagram::{project, DiagramView, Options, SlotState, TokenLocation};
+use lockstep_view::diagram::{DiagramView, Options, SlotState, TokenLocation, project};
 use lockstep_view::history::History;
 
 use crate::support;

@@ -12,7 +12,7 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord, StoredKind};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
-use lockstep_view::itinerary::{is_movement, itinerary, waves, Leg, Station};
+use lockstep_view::itinerary::{Leg, Station, is_movement, itinerary, waves};
 
 use crate::support::{program, texts};
 
@@ -83,7 +83,7 @@ fn stations_by_facts(session: &Session) -> BTreeMap<MsgId, Vec<(u32, Station)>> 
                     .iter()
                     .any(|(_, station)| is_hand_back(*station, world)) =>
             {
-                continue
+                continue;
             }
             Fact::Pop(PopFact::EndpointChosen { msg, producer, .. }) => {
                 with_endpoint.insert(msg);

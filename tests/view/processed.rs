@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_analysis::explain::{reason, Reason, Run, SkippedBy};
+use lockstep_analysis::explain::{Reason, Run, SkippedBy, reason};
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{GroupId, MsgId, SeriesId, TopicId};
 use lockstep_sim::base::listener::Outcome;

@@ -3,8 +3,8 @@
 
 use lockstep_sim::rules::routing::Sdk;
 use lockstep_view::routing::{
-    hot_load, load, moving, names, rows, trap, Bits, Function, Landing, Number, HOT_MESSAGES,
-    MIN_VALUE_TEXT,
+    Bits, Function, HOT_MESSAGES, Landing, MIN_VALUE_TEXT, Number, hot_load, load, moving, names,
+    rows, trap,
 };
 use serde_json::Value;
 

@@ -3,7 +3,7 @@
 use std::fs;
 
 use crate::process::Process;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// The versions that have been recorded as released, one per line.
 const FROZEN_VERSIONS: &str = "tests/data/compat/frozen-versions.txt";

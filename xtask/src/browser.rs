@@ -3,10 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 use crate::setup::permission;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// Headless, and without background network traffic.
 const ARGS: [&str; 7] = [

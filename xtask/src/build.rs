@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use crate::process::{Background, Process};
 use crate::setup::permission::Permission;
 use crate::setup::{splitter, wasm_opt};
-use crate::toolchain::{WasmToolchain, TARGET};
-use crate::{paths, setup, trunk_hook, Error, Result};
+use crate::toolchain::{TARGET, WasmToolchain};
+use crate::{Error, Result, paths, setup, trunk_hook};
 
 /// Measures with Node.js, which the build needs anyway and which includes gzip and Brotli.
 const SIZES_SCRIPT: &str = include_str!("sizes.mjs");

@@ -8,7 +8,7 @@ use std::thread;
 use serde_json::Value;
 
 use crate::process::Process;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// The length above which an output is stored as its digest, in bytes.
 const MAX_OUTPUT_BYTES: usize = 500_000;

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, System, ZipWriter};
 
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// The files and folders that belong to a project. Build output and editor settings do not.
 const PARTS: [&str; 4] = ["README.md", "pom.xml", "setup.sh", "src"];

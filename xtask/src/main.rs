@@ -115,7 +115,7 @@ fn run(args: &[&str]) -> Result<ExitCode> {
             return Err(Error(format!(
                 "unrecognized arguments `{}`; `cargo xtask --help` lists the commands",
                 args.join(" ")
-            )))
+            )));
         }
     }
     Ok(ExitCode::SUCCESS)

@@ -6,7 +6,7 @@ use std::{env, fs};
 use hmac_sha256::Hash;
 
 use crate::process::Process;
-use crate::{paths, Result};
+use crate::{Result, paths};
 
 const GOAL: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:build-classpath";
 const DIGEST_BYTES: usize = 8;

@@ -6,8 +6,8 @@ use std::{env, fs};
 use crate::build::Profile;
 use crate::process::{Output, Process};
 use crate::setup::wasm_opt;
-use crate::toolchain::{WasmToolchain, TARGET};
-use crate::{browser, paths, setup, Error, Result};
+use crate::toolchain::{TARGET, WasmToolchain};
+use crate::{Error, Result, browser, paths, setup};
 
 /// The package's hand-written files.
 const SOURCES: &str = "src/js/package";

@@ -9,7 +9,7 @@ use std::sync::Mutex;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// Interval between progress lines of a logged process.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(15);

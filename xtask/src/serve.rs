@@ -11,7 +11,7 @@ use std::{env, fs, thread};
 use crate::build::{self, Profile};
 use crate::process::{Background, Process};
 use crate::toolchain::WasmToolchain;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// Port used without `--port`.
 const DEFAULT_PORT: u16 = 8080;

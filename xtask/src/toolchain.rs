@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use crate::process::Process;
 use crate::Result;
+use crate::process::Process;
 
 /// Compilation target of the page.
 pub(crate) const TARGET: &str = "wasm32-unknown-unknown";

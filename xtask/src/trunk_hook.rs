@@ -7,7 +7,7 @@ use std::path::Path;
 use std::{env, fs};
 
 use crate::process::Process;
-use crate::{labs, paths, setup, Error, Result};
+use crate::{Error, Result, labs, paths, setup};
 
 /// The environment variable that asks for a build for hosting, whatever the profile.
 pub(crate) const FOR_HOSTING: &str = "LOCKSTEP_FOR_HOSTING";

@@ -1,10 +1,10 @@
 //! The result of `lockstep check` as JSON, and the descriptions of its failures.
 
-use lockstep_i18n::expectations::happened;
 use lockstep_i18n::Locale;
+use lockstep_i18n::expectations::happened;
 use lockstep_scenario::{Evidence, Judged, Verdict};
 use lockstep_sim::session::Session;
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 use crate::Scenario;
 

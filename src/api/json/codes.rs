@@ -3,9 +3,9 @@
 use std::fmt::Write as _;
 
 use lockstep_analysis::diagnose::{RemedyKind, Symptom, SymptomKind};
+use lockstep_i18n::Locale;
 use lockstep_i18n::findings::cause_titles;
 use lockstep_i18n::sentence::Speaker;
-use lockstep_i18n::Locale;
 use lockstep_sim::model::{Model, Version};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::world::World;

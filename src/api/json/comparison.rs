@@ -1,10 +1,10 @@
 //! The result of `lockstep compare` as JSON. Each pair holds run 1, then run 2.
 
-use lockstep_i18n::compare::Contrast;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{changed_statements, Variant};
+use lockstep_i18n::compare::Contrast;
+use lockstep_scenario::{Variant, changed_statements};
 use lockstep_view::compare::{Comparison, Difference, Differences, OrderRow, Side, State};
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 use super::english;
 use super::summary::summary_json;

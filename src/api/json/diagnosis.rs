@@ -3,11 +3,11 @@
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{Diagnosis, Finding, Remedy, RemedyEffect, Symptom};
 use lockstep_analysis::guarantee::{Promise, Verdict};
-use lockstep_scenario::{has_open_outcome, Evidence};
+use lockstep_scenario::{Evidence, has_open_outcome};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 use super::symptoms::{heading_code, symptoms_json};
 use super::{english, facts};

@@ -2,15 +2,15 @@
 
 use lockstep_analysis::counterfactual::verified_fixes_at;
 use lockstep_analysis::diagnose::finding_for;
-use lockstep_analysis::explain::{why, About, Explanation, Headline, Rule, Run};
+use lockstep_analysis::explain::{About, Explanation, Headline, Rule, Run, why};
 use lockstep_scenario::Program;
 use lockstep_sim::base::code::Code;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
-use serde_json::{json, Map, Value};
+use serde_json::{Map, Value, json};
 
 use super::diagnosis::remedies_json;
-use super::{english, facts, Fields};
+use super::{Fields, english, facts};
 use crate::Scenario;
 
 /// Serializes the result of `explain`. `run` is the state of `session` at `at_ms`.

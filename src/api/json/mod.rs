@@ -12,7 +12,7 @@ pub mod sweep;
 mod symptoms;
 
 use lockstep_i18n::sentence::Speaker;
-use lockstep_i18n::{expectations, Locale};
+use lockstep_i18n::{Locale, expectations};
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
@@ -22,7 +22,7 @@ use lockstep_sim::protocol::fields::{Field, FieldVisitor};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
-use serde_json::{json, Map, Value};
+use serde_json::{Map, Value, json};
 
 /// Builder of a fact's JSON fields.
 pub(crate) struct Fields<'w> {

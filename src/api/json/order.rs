@@ -1,11 +1,11 @@
 //! The order verdicts as JSON.
 
 use lockstep_analysis::diagnose::RunOrder;
-use lockstep_analysis::order::{cross_limit, Counterexample, Flaw, GroupOrder, Limit};
-use lockstep_i18n::order::{OrderReport, OrderWords};
+use lockstep_analysis::order::{Counterexample, Flaw, GroupOrder, Limit, cross_limit};
 use lockstep_i18n::Locale;
+use lockstep_i18n::order::{OrderReport, OrderWords};
 use lockstep_sim::session::Session;
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 const WORDS: OrderWords = OrderWords(Locale::En);
 

@@ -6,9 +6,9 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
-use serde_json::{json, Map, Value};
+use serde_json::{Map, Value, json};
 
-use super::{violation_json, Fields};
+use super::{Fields, violation_json};
 
 /// Serializes the state at `now_ms`, which is at or after the session's current event.
 pub(crate) fn state_json(session: &Session, now_ms: Ms, until_ms: Ms) -> Value {

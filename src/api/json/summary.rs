@@ -2,11 +2,11 @@
 
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::{Figures, GroupSummary, Summary};
-use lockstep_i18n::summary::verdict;
 use lockstep_i18n::Locale;
+use lockstep_i18n::summary::verdict;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 /// Measures a session that has run up to `until_ms`, and serializes its summary.
 pub fn summary_json(session: &Session, until_ms: Ms) -> Value {

@@ -1,9 +1,9 @@
 //! The result of `lockstep sweep` as JSON.
 
 use lockstep_analysis::sweep::{Bottleneck, Point, Sweep, Throughput, Trial};
-use lockstep_i18n::sweep::SweepReport;
 use lockstep_i18n::Locale;
-use serde_json::{json, Value};
+use lockstep_i18n::sweep::SweepReport;
+use serde_json::{Value, json};
 
 use super::summary::serialize;
 

@@ -1,10 +1,10 @@
 //! The symptoms of a diagnosis as JSON. The codes are stable and listed in `docs/json-codes.md`.
 
 use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, Observation, SymptomKind};
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_sim::world::World;
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 /// Serializes every measured symptom, with the index of the finding that explains it.
 pub(crate) fn symptoms_json(diagnosis: &Diagnosis, world: &World) -> Value {

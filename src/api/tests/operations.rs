@@ -2,7 +2,7 @@
 //! the command line.
 
 use lockstep_api::{Issue, Simulation};
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 const SOURCE: &str = "title Orders
 topic orders FIFO 1 queue

@@ -3,11 +3,11 @@
 use std::ffi::OsString;
 
 use clap::error::ErrorKind;
-use lockstep_i18n::cli::CliText;
 use lockstep_i18n::Locale;
+use lockstep_i18n::cli::CliText;
 
 use crate::console::Console;
-use crate::{commands, usage, Outcome};
+use crate::{Outcome, commands, usage};
 
 /// Runs the command that `arguments` describes. They exclude the program name.
 pub(crate) fn run(mut arguments: Vec<OsString>, console: &mut Console) -> Outcome {

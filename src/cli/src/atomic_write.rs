@@ -20,7 +20,7 @@ pub(crate) fn replace(path: &Path, contents: &str) -> io::Result<()> {
     file.write_all(contents.as_bytes())?;
     #[cfg(unix)]
     {
-        use std::os::unix::fs::{fchown, MetadataExt};
+        use std::os::unix::fs::{MetadataExt, fchown};
         // Only a privileged user may change the owner; others may still be able to set the group.
         let _ = fchown(&*file, None, Some(metadata.gid()));
         let _ = fchown(&*file, Some(metadata.uid()), None);

@@ -9,8 +9,8 @@ use lockstep_scenario::{Evidence, Judged};
 use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Input, Simulate};
-use crate::report::{each_file, Report};
-use crate::{options, Outcome};
+use crate::report::{Report, each_file};
+use crate::{Outcome, options};
 
 pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_check()).after_help(text.details_check()).args([

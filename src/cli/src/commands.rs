@@ -1,12 +1,12 @@
 //! The table of commands, and the commands that only print a document.
 
-use clap::{value_parser, Arg, ArgAction, ArgMatches, Command};
+use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use clap_complete::Shell;
 use lockstep_i18n::cli::CliText;
 
 use crate::console::Console;
 use crate::{
-    check, compare, diagnose, explain, explore, fmt, import, summary, sweep, trace, usage, Outcome,
+    Outcome, check, compare, diagnose, explain, explore, fmt, import, summary, sweep, trace, usage,
 };
 
 /// Result of a command. `Err` is the message of a usage error.

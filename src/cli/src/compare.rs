@@ -4,22 +4,22 @@
 use clap::{ArgAction, ArgMatches, Command};
 use lockstep_api::json::comparison::comparison_json;
 use lockstep_api::{Issue, Scenario};
+use lockstep_i18n::Locale;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::compare::{CompareText, Contrast};
 use lockstep_i18n::explain::PageText;
 use lockstep_i18n::summary::Reporter;
-use lockstep_i18n::Locale;
 use lockstep_scenario::{Lang, Program, Variant};
-use lockstep_sim::session::{Session, MAX_EVENTS};
+use lockstep_sim::session::{MAX_EVENTS, Session};
 use lockstep_view::compare::{Comparison, Differences, Side};
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Input, Simulate};
-use crate::report::{write_json, Report};
+use crate::report::{Report, write_json};
 use crate::summary::write_tables;
-use crate::{options, Outcome};
+use crate::{Outcome, options};
 
 pub(crate) fn define(command: Command, text: CliText) -> Command {
     let variants: Vec<&str> = Variant::ALL.into_iter().map(Variant::name).collect();

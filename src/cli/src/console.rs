@@ -2,11 +2,11 @@
 
 use std::io::{self, BufWriter, IsTerminal, Stdout, Write};
 
-use lockstep_i18n::cli::CliText;
 use lockstep_i18n::Locale;
+use lockstep_i18n::cli::CliText;
 use serde_json::Value;
 
-use crate::{escape, progress, Outcome};
+use crate::{Outcome, escape, progress};
 
 /// The output streams and the language of all messages.
 ///

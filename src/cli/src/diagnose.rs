@@ -10,14 +10,14 @@ use lockstep_api::json::order::{add_limit_sources, add_order};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explain::PageText;
 use lockstep_i18n::sentence::Speaker;
-use lockstep_scenario::{has_open_outcome, Evidence};
+use lockstep_scenario::{Evidence, has_open_outcome};
 
 use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Input, Simulate};
-use crate::report::{each_file, Report};
+use crate::report::{Report, each_file};
 use crate::verdict::Negative;
-use crate::{options, Outcome};
+use crate::{Outcome, options};
 
 /// The values of `--fail-on`.
 const CANNOT_TELL: &str = "cannot-tell";

@@ -1,7 +1,7 @@
 //! `lockstep explain`: explains the state of a message, queue, consumer or other subject.
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
-use lockstep_analysis::explain::{why, Run};
+use lockstep_analysis::explain::{Run, why};
 use lockstep_analysis::index::FactIndex;
 use lockstep_api::json::explanation::explanations_json;
 use lockstep_i18n::cli::CliText;
@@ -13,8 +13,8 @@ use serde_json::json;
 use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Input, Simulate};
-use crate::report::{write_json, Report};
-use crate::{options, Outcome};
+use crate::report::{Report, write_json};
+use crate::{Outcome, options};
 
 pub(crate) fn define(command: Command, text: CliText) -> Command {
     let subject = Arg::new("subject").value_name("SUBJECT").required(true);

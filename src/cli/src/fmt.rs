@@ -9,8 +9,8 @@ use serde_json::json;
 use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Input};
-use crate::report::{each_file, Report};
-use crate::{atomic_write, options, Outcome};
+use crate::report::{Report, each_file};
+use crate::{Outcome, atomic_write, options};
 
 pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_fmt()).after_help(text.details_fmt()).args([

@@ -11,7 +11,7 @@ use lockstep_i18n::number;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::spelling::unify_line_breaks;
 use lockstep_scenario::{
-    decode, encoding_notice, recognize, unexpected_refusals, Evidence, Judged,
+    Evidence, Judged, decode, encoding_notice, recognize, unexpected_refusals,
 };
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -30,11 +30,7 @@ pub(crate) enum Input {
 impl Input {
     /// Interprets a command-line argument, where `-` is standard input.
     pub(crate) fn from_argument(path: &Path) -> Self {
-        if path.as_os_str() == "-" {
-            Self::Stdin
-        } else {
-            Self::Path(path.to_owned())
-        }
+        if path.as_os_str() == "-" { Self::Stdin } else { Self::Path(path.to_owned()) }
     }
 
     /// Returns the name used in messages and JSON.

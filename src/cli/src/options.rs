@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use clap::{value_parser, Arg, ArgAction, ArgMatches, ValueHint};
+use clap::{Arg, ArgAction, ArgMatches, ValueHint, value_parser};
 use lockstep_i18n::cli::CliText;
 
 use crate::input::Input;

@@ -2,12 +2,12 @@
 
 use lockstep_api::Issue;
 use lockstep_scenario::Diagnostic;
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
+use crate::Outcome;
 use crate::console::Console;
 use crate::diagnostics::{excerpt, location};
 use crate::input::{self, Input};
-use crate::Outcome;
 
 /// Version of the JSON documents. It changes only if a field is removed or changes its meaning.
 const SCHEMA: u32 = 1;

@@ -11,8 +11,8 @@ use unicode_width::UnicodeWidthStr;
 use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Input, Simulate};
-use crate::report::{write_json, Report};
-use crate::{options, Outcome};
+use crate::report::{Report, write_json};
+use crate::{Outcome, options};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Format {

@@ -4,20 +4,20 @@ use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::sync::mpsc;
 
 use clap::{ArgMatches, Command};
-use lockstep_analysis::sweep::{Sweep, Trial, DEFAULT_SEEDS};
-use lockstep_api::json::sweep::sweep_json;
+use lockstep_analysis::sweep::{DEFAULT_SEEDS, Sweep, Trial};
 use lockstep_api::Issue;
+use lockstep_api::json::sweep::sweep_json;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::sweep::{SweepReport, SweepText};
-use lockstep_scenario::{play, Parameter};
+use lockstep_scenario::{Parameter, play};
 use serde_json::json;
 use unicode_width::UnicodeWidthStr;
 
 use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::Simulate;
-use crate::report::{write_json, Report};
-use crate::{input, options, progress, threads, Outcome};
+use crate::report::{Report, write_json};
+use crate::{Outcome, input, options, progress, threads};
 
 const MAX_SEEDS: u32 = 100;
 

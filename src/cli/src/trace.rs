@@ -1,7 +1,7 @@
 //! `lockstep trace`: prints the facts of a run as text or JSON.
 
 use clap::{ArgMatches, Command};
-use lockstep_api::{json, Scenario};
+use lockstep_api::{Scenario, json};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::sequence::SequenceText;
@@ -16,7 +16,7 @@ use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Simulate};
 use crate::report::Report;
-use crate::{options, sequence, Outcome};
+use crate::{Outcome, options, sequence};
 
 pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_trace()).after_help(text.details_trace()).args([

@@ -4,7 +4,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use lockstep_i18n::cli::CliText;
 
 use crate::console::Console;
-use crate::{commands, Outcome};
+use crate::{Outcome, commands};
 
 /// Writes a usage error of the command `name`, or of the command line as a whole.
 pub(crate) fn report(message: &str, name: Option<&str>, console: &mut Console) -> Outcome {

@@ -13,8 +13,8 @@ use lockstep_sim::session::Session;
 use crate::index::FactIndex;
 pub use crate::measure::Account;
 use crate::measure::{
-    blocks_queue, broker_lags, is_retrying, mismatched_transactions, thread_count, Backlog,
-    BrokerLag, Detail, Measurement, Occurrence, SymptomKind, Unstored, MIN_STALL_MS, POISON,
+    Backlog, BrokerLag, Detail, MIN_STALL_MS, Measurement, Occurrence, POISON, SymptomKind,
+    Unstored, blocks_queue, broker_lags, is_retrying, mismatched_transactions, thread_count,
 };
 use crate::status::config_history;
 
@@ -372,8 +372,7 @@ mod tests {
 
     #[test]
     fn a_forgotten_message_is_not_taken_for_a_filtered_one() {
-        let source =
-            "topic t 1 queue\ngroup g reads t tagged paid orderly\nproducer p selects by hash\n\
+        let source = "topic t 1 queue\ngroup g reads t tagged paid orderly\nproducer p selects by hash\n\
                       consumer c in g\nat 3s p sends A1 A2 tag paid\nat 4s p sends B1 tag other\n";
         let program = load(source).unwrap();
         let session = play(&program);

@@ -18,34 +18,34 @@ mod run_end;
 mod syntax;
 mod warning;
 
-pub use compile::{compile, load, missing_translations, MARGIN_MS};
+pub use compile::{MARGIN_MS, compile, load, missing_translations};
 pub use diagnostic::{Diagnostic, DiagnosticKind, Expected, Fix};
-pub use edit::completion::{completions, marks, Completion, Mark, MarkKind};
-pub use edit::diff::{changed_statements, StatementChange};
+pub use edit::completion::{Completion, Mark, MarkKind, completions, marks};
+pub use edit::diff::{StatementChange, changed_statements};
 pub use edit::format::format;
-pub use edit::hint::{apply_hint, solution, solution_with, HintError};
+pub use edit::hint::{HintError, apply_hint, solution, solution_with};
 pub use edit::insert_commands::with_injected_commands;
 pub use edit::quote::Quote;
 pub use edit::setup::{
-    extend_run, live_commands, replace_traffic, set_traffic, traffic_from_start, with_title,
-    Parameter, Setup, SetupEdit, SetupError, SetupField, SetupInput, SetupItem, SetupKey,
-    SetupSection, Traffic, Varied, MAX_TRAFFIC_RATE, RUN_EXTENSION_MS,
+    MAX_TRAFFIC_RATE, Parameter, RUN_EXTENSION_MS, Setup, SetupEdit, SetupError, SetupField,
+    SetupInput, SetupItem, SetupKey, SetupSection, Traffic, Varied, extend_run, live_commands,
+    replace_traffic, set_traffic, traffic_from_start, with_title,
 };
 pub use edit::variants::Variant;
 pub use expect::{
-    achieved, check, evaluate, play, unexpected_refusals, Evaluation, Evidence, Instead, Judged,
-    State, Verdict,
+    Evaluation, Evidence, Instead, Judged, State, Verdict, achieved, check, evaluate, play,
+    unexpected_refusals,
 };
 pub use focus::{Focus, StepView};
 #[cfg(not(target_arch = "wasm32"))]
 pub use input::decode;
-pub use input::{decode_with, normalize, recognize, Encoding, InputError};
+pub use input::{Encoding, InputError, decode_with, normalize, recognize};
 pub use presentation::{
     Callout, Control, ExerciseOption, ExerciseVariation, Part, PlaygroundControl, Presentation,
     Subject,
 };
 pub use print::{
-    print_command, print_commands, print_rolling_restart, say_behind, CommandStatement,
+    CommandStatement, print_command, print_commands, print_rolling_restart, say_behind,
 };
 pub use program::{
     Ask, Choice, Expectation, Framing, Goal, Lang, LessonStep, Planned, Program, Text,
@@ -62,19 +62,19 @@ pub use syntax::condition::{
 };
 pub use syntax::constant::write_constant;
 pub use syntax::events::{
-    ClientEvent, EventRow, MessageEvent, PartyEvent, QueueEvent, Reason, RefusalKind,
-    CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
+    CLIENT_EVENTS, ClientEvent, EventRow, MESSAGE_EVENTS, MessageEvent, PARTY_EVENTS, PartyEvent,
+    QUEUE_EVENTS, QueueEvent, REASONS, REFUSALS, Reason, RefusalKind,
 };
-pub use syntax::grammar::{Form, Section, GRAMMAR, PRESENTATION_SYNTAX};
+pub use syntax::grammar::{Form, GRAMMAR, PRESENTATION_SYNTAX, Section};
 pub use syntax::lex::{quote, trailing_comment};
 pub use syntax::nearest::nearest;
 pub use syntax::not_modelled::NotModelled;
-pub use syntax::parse::{parse, Parsed};
+pub use syntax::parse::{Parsed, parse};
 pub use syntax::reference::reference;
-pub use syntax::slot::{NameKind, SlotRow, SLOTS};
+pub use syntax::slot::{NameKind, SLOTS, SlotRow};
 pub use syntax::span::{Eol, Name, Span, Spanned};
 pub use syntax::value::{label as parse_label, time as parse_time, write_time};
-pub use warning::{encoding_notice, fail_untested, warnings, Untested, Warning, WarningKind};
+pub use warning::{Untested, Warning, WarningKind, encoding_notice, fail_untested, warnings};
 
 /// The rules for lines and words of scenario source, for the readers of related text formats.
 pub mod spelling {

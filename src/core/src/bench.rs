@@ -3,7 +3,7 @@
 
 pub mod search;
 
-use lockstep_analysis::explain::{reason, waiting, Run};
+use lockstep_analysis::explain::{Run, reason, waiting};
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
@@ -174,11 +174,7 @@ fn reasons(now_ms: &dyn Fn() -> f64) -> f64 {
     let over = waiting(&run).filter(|(msg, group)| reason(&run, *msg, *group).is_over()).count();
     let asked = session.world().shared.messages.len();
     let took_ms = (now_ms() - begin).max(0.001);
-    if over <= asked {
-        asked as f64 / took_ms * 1e3
-    } else {
-        0.0
-    }
+    if over <= asked { asked as f64 / took_ms * 1e3 } else { 0.0 }
 }
 
 /// Measures the event queue alone: one pop and one push per round, with 128 events pending.

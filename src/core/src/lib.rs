@@ -152,12 +152,12 @@ pub mod bench;
 
 #[doc(inline)]
 pub use lockstep_analysis as analysis;
-pub use lockstep_analysis::diagnose::{diagnose, Diagnosis, Finding};
-pub use lockstep_analysis::explain::{why, About, Explanation, Run};
+pub use lockstep_analysis::diagnose::{Diagnosis, Finding, diagnose};
+pub use lockstep_analysis::explain::{About, Explanation, Run, why};
 pub use lockstep_analysis::index::FactIndex;
 #[doc(inline)]
 pub use lockstep_scenario as scenario;
-pub use lockstep_scenario::{load, play, Diagnostic, Program};
+pub use lockstep_scenario::{Diagnostic, Program, load, play};
 #[doc(inline)]
 pub use lockstep_sim as sim;
 pub use lockstep_sim::model::Model;

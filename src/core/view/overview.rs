@@ -49,11 +49,7 @@ impl Routing {
     }
 
     fn and(self, other: Self) -> Self {
-        if self == other {
-            self
-        } else {
-            Self::Mixed
-        }
+        if self == other { self } else { Self::Mixed }
     }
 }
 

@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::nodes::broker::{Broker, ConsumeQueue};
 use lockstep_sim::protocol::message::Record;
-use lockstep_sim::runtime::names::{TopicUse, SCHEDULE_TOPIC};
+use lockstep_sim::runtime::names::{SCHEDULE_TOPIC, TopicUse};
 use lockstep_sim::world::World;
 
 /// Returns the record and the due time of a message that is waiting under a delay level or on the

@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::session::Session;
 
-use crate::diagram::{project, DiagramView, Options};
+use crate::diagram::{DiagramView, Options, project};
 use crate::history::History;
 
 /// Runs a scenario up to `at_ms`.

@@ -124,10 +124,10 @@ pub(super) fn entry(command: &Command) -> Option<(&'static str, String)> {
 
     let (name, value) = match command {
         Command::SetDelayLevels { table } => {
-            return Some(("broker.conf", format!("messageDelayLevel={table}")))
+            return Some(("broker.conf", format!("messageDelayLevel={table}")));
         }
         Command::SetOrderConf { conf: Some(_), .. } => {
-            return Some(("namesrv.conf", "orderMessageEnable=true".to_owned()))
+            return Some(("namesrv.conf", "orderMessageEnable=true".to_owned()));
         }
         Command::SetConstant { name, value } => (name.as_str(), value),
         _ => return None,

@@ -11,7 +11,7 @@ mod sends;
 mod setting;
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, ProducerId};
-use lockstep_sim::model::{Constant, Model, Version, CONSTANTS};
+use lockstep_sim::model::{CONSTANTS, Constant, Model, Version};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::World;
 pub use omissions::Omission;

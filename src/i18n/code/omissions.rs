@@ -9,9 +9,9 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 use lockstep_sim::protocol::property::Property;
 
 use super::setting::Setting;
-use super::{admin, Source};
-use crate::sentence::Speaker;
+use super::{Source, admin};
 use crate::Locale;
+use crate::sentence::Speaker;
 
 crate::catalogue! {
     /// The words for what happens outside the code.

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::ProducerId;
 use lockstep_sim::nodes::producer::Producer;
 use lockstep_sim::protocol::command::{Command, Selector, SendMode};
 
-use super::java::{self, literal, GRPC_CONFIGURATION, GRPC_PROVIDER};
+use super::java::{self, GRPC_CONFIGURATION, GRPC_PROVIDER, literal};
 pub(super) use super::sends::Messages;
 use super::sends::{self, SendMethod};
 use super::setting::Setting;
@@ -32,11 +32,7 @@ pub(super) fn listing(source: Source<'_>, id: ProducerId) -> Listing {
     let producer = &source.world.producers[id.index()];
 
     let sender = Sender { source, producer, name, methods: sends::methods(source, id) };
-    if producer.is_grpc(shared) {
-        sender.grpc()
-    } else {
-        sender.classic()
-    }
+    if producer.is_grpc(shared) { sender.grpc() } else { sender.classic() }
 }
 
 struct Sender<'a> {
@@ -209,7 +205,7 @@ pub(super) fn classic_send(selector: Selector, mode: SendMode) -> Vec<Line> {
 
     let selection = match selector {
         Selector::RoundRobin => {
-            return vec![Line::with_call(format!("producer.send(msg{callback});"), Call::Send)]
+            return vec![Line::with_call(format!("producer.send(msg{callback});"), Call::Send)];
         }
         Selector::Hash | Selector::MessageGroup => "new SelectMessageQueueByHash()".to_owned(),
         Selector::AbsHash => lambda("\n    Math.abs(key.hashCode()) % queues.size()"),

@@ -88,7 +88,9 @@ impl Setting {
             }
             Self::Strategy(strategy) => {
                 let suffix = if strategy == Strategy::Circle { "ByCircle" } else { "" };
-                format!("consumer.setAllocateMessageQueueStrategy(\n  new AllocateMessageQueueAveragely{suffix}());")
+                format!(
+                    "consumer.setAllocateMessageQueueStrategy(\n  new AllocateMessageQueueAveragely{suffix}());"
+                )
             }
             Self::AutoCommit(is_on) => format!("context.setAutoCommit({is_on});"),
             Self::NextDelayLevel(level) => {

@@ -1,7 +1,7 @@
 //! Texts of counterfactuals: proposed changes, their effects and the results of trying them.
 
 use lockstep_analysis::counterfactual::{
-    gets_by_hand, Attempt, Change, Counterfactual, Effect, Lines, Quoted,
+    Attempt, Change, Counterfactual, Effect, Lines, Quoted, gets_by_hand,
 };
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::{ListenerKind, Outcome};

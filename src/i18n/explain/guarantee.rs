@@ -1,14 +1,14 @@
 //! Texts of guarantees: names, verdicts and preconditions.
 
 use lockstep_analysis::diagnose::{Diagnosis, SymptomKind};
-use lockstep_analysis::guarantee::{can_await_termination, Missing, Promise, Verdict};
+use lockstep_analysis::guarantee::{Missing, Promise, Verdict, can_await_termination};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::processed::Disorder;
 
 use crate::deployment::DeploymentText;
 use crate::order::OrderText;
 use crate::sentence::Speaker;
-use crate::{clock, Locale};
+use crate::{Locale, clock};
 
 crate::catalogue! {
     /// Names and verdicts of guarantees.
@@ -78,7 +78,9 @@ impl UncoveredText {
     fn lost(&self, count: u32) -> String {
         let messages = if count == 1 { "message" } else { "messages" };
         self.0.pick(
-            format!("see the findings: this check does not cover the {count} lost or skipped {messages}"),
+            format!(
+                "see the findings: this check does not cover the {count} lost or skipped {messages}"
+            ),
             format!("见诊断结果：此项检查不涵盖丢失或被跳过的 {count} 条消息"),
         )
     }

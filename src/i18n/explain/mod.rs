@@ -17,6 +17,6 @@ pub use change::ChangeText;
 pub use diagnosis::SymptomText;
 pub use guarantee::GuaranteeText;
 pub use lockstep_analysis::counterfactual::Quoted;
-pub use page::{unnamed, PageText};
+pub use page::{PageText, unnamed};
 pub use rule::RuleText;
 pub use violation::BrokenText;

@@ -7,11 +7,11 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
-use super::rule::RuleText;
 use super::Quoted;
+use super::rule::RuleText;
 use crate::diagnostics::ProblemText;
 use crate::sentence::Speaker;
-use crate::{clock, Locale};
+use crate::{Locale, clock};
 
 crate::catalogue! {
     /// Headings and messages around explanations and diagnoses.

@@ -1,6 +1,6 @@
 //! Clauses that state why a configuration does not provide a guarantee.
 
-use lockstep_analysis::guarantee::{can_await_termination, Missing};
+use lockstep_analysis::guarantee::{Missing, can_await_termination};
 use lockstep_sim::base::ids::SeriesId;
 
 use crate::sentence::Speaker;

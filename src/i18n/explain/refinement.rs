@@ -1,6 +1,6 @@
 //! Notes that qualify the state of a message.
 
-use lockstep_analysis::explain::{refinements, Explanation, Reason, Refinement, Run, SkippedBy};
+use lockstep_analysis::explain::{Explanation, Reason, Refinement, Run, SkippedBy, refinements};
 use lockstep_sim::base::ids::{MsgId, Party};
 use lockstep_sim::session::Session;
 

@@ -4,8 +4,8 @@ use lockstep_analysis::diagnose::{Finding, Remedy, RemedyKind as Kind, SymptomKi
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Version;
 
-use super::remedy_table::{SLAVE_LACKS_OFFSETS, SLAVE_LOSES_TOPICS};
 use super::FindingText;
+use super::remedy_table::{SLAVE_LACKS_OFFSETS, SLAVE_LOSES_TOPICS};
 use crate::code::remedy as remedy_code;
 use crate::sentence::Speaker;
 

@@ -11,7 +11,7 @@ use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
 
 use super::FindingText;
 use crate::sentence::Speaker;
-use crate::sweep::{rate, SweepText};
+use crate::sweep::{SweepText, rate};
 use crate::{clock, number};
 
 impl Speaker<'_> {

@@ -20,9 +20,9 @@ use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::processed::Disorder;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
-pub(crate) use remedy::is_only_trade_off;
 pub use remedy::RemedyText;
-use remedy::{is_temporary, Length};
+pub(crate) use remedy::is_only_trade_off;
+use remedy::{Length, is_temporary};
 pub(crate) use text::FindingText;
 pub use titles::cause_titles;
 
@@ -154,9 +154,10 @@ impl Speaker<'_> {
     fn qualified_cause(&self, finding: &Finding) -> String {
         let (text, cause) = (FindingText(self.locale), self.cause(&finding.cause));
         if let (Cause::RetriesBlockQueue { .. }, Some(stall)) = (finding.cause, &finding.example)
-            && let Some(ms) = stall.duration_ms.filter(|_| finding.has_recovered()) {
-                return text.failed_and_blocked(&self.msg(stall.example), &self.locale.left(ms));
-            }
+            && let Some(ms) = stall.duration_ms.filter(|_| finding.has_recovered())
+        {
+            return text.failed_and_blocked(&self.msg(stall.example), &self.locale.left(ms));
+        }
 
         let problem = finding.cause;
         // The limit states the rates.
@@ -175,7 +176,7 @@ impl Speaker<'_> {
         match problem {
             // The heading counts the messages, so one message group adds nothing.
             Cause::Broken { root_cause, .. } if finding.example.is_some() => {
-                return self.root_cause(&root_cause)
+                return self.root_cause(&root_cause);
             }
             // The retry limit was never reached.
             Cause::Poison { msg, failures, .. } if finding.has_recovered() => {

@@ -1,7 +1,7 @@
 //! The notes of a diagnosis: waits and risks that no finding describes.
 
 use lockstep_analysis::diagnose::{
-    waits_for, Backlog, Diagnosis, RemedyKind, RootFactor, SymptomKind, WaitKind, Waits,
+    Backlog, Diagnosis, RemedyKind, RootFactor, SymptomKind, WaitKind, Waits, waits_for,
 };
 use lockstep_analysis::explain::{Explanation, Run};
 use lockstep_sim::monitor::guarantee::Guarantee;

@@ -5,8 +5,8 @@ use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{Finding, Plan, Remedy, RemedyKind, SymptomKind};
 use lockstep_sim::base::ids::MsgId;
 
-use super::remedy_table::{self, Wording};
 use super::FindingText;
+use super::remedy_table::{self, Wording};
 use crate::code::remedy as remedy_code;
 use crate::explain::PageText;
 use crate::sentence::Speaker;
@@ -201,10 +201,12 @@ impl Speaker<'_> {
             };
             change = self.two(text.after_drain(&change), resume.to_owned());
         }
-        if remedy.kind == RemedyKind::ResetOffset && remedy.change.is_none()
-            && let Some(first) = self.before_reset(context.remedies) {
-                change = self.two(first, change);
-            }
+        if remedy.kind == RemedyKind::ResetOffset
+            && remedy.change.is_none()
+            && let Some(first) = self.before_reset(context.remedies)
+        {
+            change = self.two(first, change);
+        }
         if code.is_some_and(|code| code.contains("updateSubGroup")) {
             change = self.two(change, text.other_options().to_owned());
         }

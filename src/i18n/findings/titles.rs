@@ -134,7 +134,7 @@ pub(super) fn title(finding: &Finding, locale: Locale) -> &'static str {
             "poison-message" | "keeps-failing" | "dead-lettered",
         ) => return FindingText(locale).failing_consumer(),
         (Some(BadConsumer::Slow { .. }), "growing-lag") => {
-            return FindingText(locale).slow_consumer()
+            return FindingText(locale).slow_consumer();
         }
         _ => {}
     }

@@ -9,9 +9,9 @@ use lockstep_analysis::order::{
 use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
+use crate::Locale;
 use crate::explain::{GuaranteeText, PageText};
 use crate::findings::FindingText;
-use crate::Locale;
 pub(crate) use text::OrderText;
 
 mod text;
@@ -220,11 +220,7 @@ impl OrderWords {
 
     fn failures(self, message: &str, count: u32) -> String {
         let text = OrderText(self.0);
-        if count == 1 {
-            text.failure(message)
-        } else {
-            text.failures(message, count)
-        }
+        if count == 1 { text.failure(message) } else { text.failures(message, count) }
     }
 
     fn unchecked(self, unchecked: &Unchecked) -> String {

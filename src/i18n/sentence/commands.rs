@@ -6,8 +6,8 @@ use lockstep_sim::protocol::command::{
 };
 use lockstep_sim::protocol::fact::StopKind;
 
-use super::commands_pop::pop_setting;
 use super::Speaker;
+use super::commands_pop::pop_setting;
 use crate::limits::LimitsText;
 use crate::log::{Action, Reason};
 use crate::{clock, number};

@@ -8,8 +8,8 @@ use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::pop::{Backoff, PopCommand, PopSetting, ProducerSetting};
 
 use super::Speaker;
-use crate::log::{Action, Reason};
 use crate::Locale;
+use crate::log::{Action, Reason};
 use crate::{clock, number};
 
 impl Speaker<'_> {

@@ -7,7 +7,7 @@ use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
 use super::SummaryText;
-use crate::{number, Locale};
+use crate::{Locale, number};
 
 crate::catalogue! {
     /// Names of the figures.

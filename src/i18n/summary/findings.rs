@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
 use super::Reporter;
-use crate::findings::{is_only_trade_off, is_same_change, RemedyText};
+use crate::findings::{RemedyText, is_only_trade_off, is_same_change};
 use crate::sentence::Speaker;
 
 /// One cause. In all prose, backticks mark code.

@@ -2,7 +2,7 @@
 
 use super::{FindingReport, GroupReport, RemedyReport, RunReport, SummaryText};
 use crate::explain::PageText;
-use crate::{clock, Locale};
+use crate::{Locale, clock};
 
 impl RunReport {
     /// Formats the report as GitHub Flavored Markdown. `locale` is the report's language.

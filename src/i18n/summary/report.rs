@@ -1,10 +1,10 @@
 //! [`RunReport`] and its construction from one finished run or two.
 
 use lockstep_analysis::diagnose::{Diagnosis, RunOrder};
-use lockstep_analysis::guarantee::{verdicts, Promise, Verdict};
+use lockstep_analysis::guarantee::{Promise, Verdict, verdicts};
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::Summary;
-use lockstep_scenario::{changed_statements, Lang, Program};
+use lockstep_scenario::{Lang, Program, changed_statements};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
@@ -18,7 +18,7 @@ use super::{FindingReport, GroupReport, PlanReport, SummaryText};
 use crate::compare::CompareText;
 use crate::explain::PageText;
 use crate::order::{self, OrderReport, OrderWords};
-use crate::{number, Locale};
+use crate::{Locale, number};
 
 /// Maximum number of changed statements that a comparison lists.
 const MAX_CHANGES: usize = 4;

@@ -1,6 +1,6 @@
 //! Reports of simulated runs.
 
-use lockstep_scenario::{load, Program};
+use lockstep_scenario::{Program, load};
 use lockstep_sim::session::Session;
 
 use super::{Reporter, RunReport};

@@ -2,7 +2,7 @@
 
 use lockstep_analysis::summary::{Figures, Summary};
 
-use crate::{number, Locale};
+use crate::{Locale, number};
 
 crate::catalogue! {
     /// Clauses of a verdict.
@@ -71,11 +71,7 @@ pub(super) fn outlook(
 pub(crate) fn planned_verdict(after: &Summary, changes: usize, locale: Locale) -> String {
     let text = VerdictText(locale);
     let changed = clause(after, text);
-    if changes == 1 {
-        text.with_change(&changed)
-    } else {
-        text.with_changes(&changed)
-    }
+    if changes == 1 { text.with_change(&changed) } else { text.with_changes(&changed) }
 }
 
 /// A stall for which no message has waited is one of the offset alone.
@@ -84,11 +80,7 @@ fn stall(total: &Figures, text: VerdictText) -> String {
     let is_all_processed = total.waiting + total.lost + total.dead_letters + total.duplicates == 0;
     let is_prompt = total.latency.is_some_and(|one| 2 * one.max_ms < total.longest_stall_ms);
 
-    if is_all_processed && is_prompt {
-        text.offset_stood(&time)
-    } else {
-        text.stalled(&time)
-    }
+    if is_all_processed && is_prompt { text.offset_stood(&time) } else { text.stalled(&time) }
 }
 
 fn clause(summary: &Summary, text: VerdictText) -> String {

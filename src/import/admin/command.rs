@@ -1,7 +1,7 @@
 //! One `mqadmin` command. Each of its words gets an entry.
 
 use crate::reader::{Name, Reader};
-use crate::report::{excerpt, At};
+use crate::report::{At, excerpt};
 use crate::setting::{Quantity, Setting};
 use crate::system::{Known, Owner};
 use crate::tables::{group_setting, permission, queues, topic_type};

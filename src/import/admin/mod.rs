@@ -7,13 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use command::Context;
 
+use crate::Status;
 use crate::reader::{Name, Reader};
-use crate::report::{excerpt, At};
+use crate::report::{At, excerpt};
 use crate::setting::{Quantity, Setting};
 use crate::source::Input;
 use crate::system::Owner;
 use crate::tables::queues;
-use crate::Status;
 
 /// Returns the topics that commands name, with their lines.
 pub(crate) fn read(input: &Input<'_>, reader: &mut Reader<'_>) -> Vec<(At, Name)> {

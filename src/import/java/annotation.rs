@@ -6,7 +6,7 @@ use super::consumers::{configure, filter_of};
 use super::listener::Listener;
 use super::outline::File;
 use super::span::{Call, Span};
-use super::{conditional, Scope};
+use super::{Scope, conditional};
 use crate::client_settings::{Consumer, Key};
 use crate::reader::Name;
 use crate::report::At;

@@ -6,7 +6,7 @@ use super::code::{Code, MethodRef, VariableRef};
 use super::failures::occurrences;
 use super::site::Site;
 use super::span::Span;
-use super::{library, threads, Scope};
+use super::{Scope, library, threads};
 use crate::report::At;
 use crate::words::Words;
 
@@ -17,7 +17,9 @@ const MAX_USES: usize = 64;
 pub(super) const STORING_CALLS: Words =
     Words("add addAll addLast addFirst offer push put putAll putIfAbsent set merge compute");
 /// Calls that take values out of a container, or go through all of them.
-const TAKING_CALLS: Words = Words("remove removeLast pollFirst pollLast pollFirstEntry getAndSet drainTo values entrySet forEach iterator stream");
+const TAKING_CALLS: Words = Words(
+    "remove removeLast pollFirst pollLast pollFirstEntry getAndSet drainTo values entrySet forEach iterator stream",
+);
 /// Types that cannot hold a message.
 const COUNTERS: Words =
     Words("int long boolean Int Long Boolean AtomicInteger AtomicLong AtomicBoolean LongAdder");

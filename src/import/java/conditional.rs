@@ -1,7 +1,7 @@
 //! Spring Boot's `@ConditionalOnProperty`.
 
-use super::code::ClassRef;
 use super::Scope;
+use super::code::ClassRef;
 use crate::text::Text;
 
 /// Returns whether the configuration lets Spring create a class; `None` if it does not tell.

@@ -1,12 +1,12 @@
 //! The consumers that code creates and configures itself.
 
+use super::Scope;
 use super::callers::bind;
 use super::clients::Object;
 use super::code::In;
 use super::listener::Listener;
 use super::outline::File;
 use super::span::{Call, Chain, Root, Span};
-use super::Scope;
 use crate::client_settings::{Consumer, Key};
 use crate::reader::Name;
 use crate::report::At;

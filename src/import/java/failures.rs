@@ -2,7 +2,7 @@
 
 use super::buffers::STORING_CALLS;
 use super::code::{Code, MethodRef};
-use super::guards::{self, first_statement, Guard};
+use super::guards::{self, Guard, first_statement};
 use super::listener::Listener;
 use super::site::Site;
 use super::span::Span;

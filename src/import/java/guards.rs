@@ -4,14 +4,16 @@
 //! condition may hold only for a while, so that one message is dropped and the next is processed.
 
 use super::code::Code;
-use super::failures::{occurrences, REPORTS};
+use super::failures::{REPORTS, occurrences};
 use super::library;
 use super::site::{Form, Site};
 use super::span::{Call, Span};
 use crate::words::Words;
 
 /// Parts of the names in a check for a duplicate.
-const DUPLICATE: Words = Words("duplicate dedup idempot already seen processed handled consumed applied msgid messageid eventid");
+const DUPLICATE: Words = Words(
+    "duplicate dedup idempot already seen processed handled consumed applied msgid messageid eventid",
+);
 /// Calls that return `true` for a new entry.
 const INSERTS: Words = Words("add setIfAbsent");
 const PARSERS: Words = Words("readValue readTree parse parseObject parseFrom fromJson");

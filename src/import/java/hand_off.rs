@@ -8,7 +8,7 @@ use super::listener::Listener;
 use super::outline::Storage;
 use super::site::{Form, Site};
 use super::span::Span;
-use super::{buffers, library, threads, Scope};
+use super::{Scope, buffers, library, threads};
 use crate::system::HandOff;
 use crate::words::Words;
 

@@ -3,15 +3,15 @@
 
 use std::collections::BTreeSet;
 
+use super::Scope;
 use super::code::{ClassRef, MethodRef, VariableRef};
-use super::library::{is_container, property, PURE_METHODS};
+use super::library::{PURE_METHODS, is_container, property};
 use super::outline::Storage;
 use super::site::{Form, Site};
 use super::span::Span;
 use super::tokens::Kind;
-use super::Scope;
 use crate::key::Stability::{self, Changing, Stable, Unknown};
-use crate::key::{expression_words, KeyParts, GENERIC};
+use crate::key::{GENERIC, KeyParts, expression_words};
 use crate::reader::relaxed;
 use crate::words::Words;
 
@@ -86,9 +86,11 @@ impl<'c, 's, 'a, 'r> Tracer<'c, 's, 'a, 'r> {
         self.budget -= 1;
 
         if let ([array, _], [.., close]) = (&expression.split("[")[..], expression.tokens())
-            && close.is("]") && array.chain().is_some() {
-                return self.element(*array);
-            }
+            && close.is("]")
+            && array.chain().is_some()
+        {
+            return self.element(*array);
+        }
         for sign in ["+", "-", "*", "/", "%", "&", "^", ">", "and"] {
             let operands = expression.split(sign);
             if operands.len() > 1 {
@@ -156,11 +158,7 @@ impl<'c, 's, 'a, 'r> Tracer<'c, 's, 'a, 'r> {
     /// Traces an element of an array or a list. Nothing shows which one is taken, except its name.
     fn element(&mut self, list: Span<'a>) -> Stability {
         let name = list.shown().to_ascii_lowercase();
-        if self.is_in_id || name.ends_with("ids") {
-            self.name("id")
-        } else {
-            Unknown
-        }
+        if self.is_in_id || name.ends_with("ids") { self.name("id") } else { Unknown }
     }
 
     fn variable(&mut self, variable: VariableRef<'a>, used: Span<'a>) -> Stability {
@@ -203,11 +201,7 @@ impl<'c, 's, 'a, 'r> Tracer<'c, 's, 'a, 'r> {
                 };
                 let fresh =
                     values.iter().filter(|value| variable.is_field() || !is_adjustment(value));
-                if fresh.count() == 1 {
-                    self.all(values)
-                } else {
-                    Unknown
-                }
+                if fresh.count() == 1 { self.all(values) } else { Unknown }
             }
         };
         self.is_in_id = was_in_id;
@@ -224,10 +218,10 @@ impl<'c, 's, 'a, 'r> Tracer<'c, 's, 'a, 'r> {
             // A literal argument is one entity's ID, and no part of every key.
             if let [literal] = code.follow(argument).tokens()
                 && (self.is_in_id || !GENERIC.has(&relaxed(name)))
-                    && self.parts.constants.remove(literal.text)
-                {
-                    self.name(name);
-                }
+                && self.parts.constants.remove(literal.text)
+            {
+                self.name(name);
+            }
             return result;
         }
 
@@ -345,13 +339,13 @@ impl<'c, 's, 'a, 'r> Tracer<'c, 's, 'a, 'r> {
             if let Some(variable) = code.variable_of(owner)
                 && (variable.item.storage == Storage::Parameter
                     || is_container(variable.item.type_name))
-                {
-                    return !variable.is_field();
-                }
+            {
+                return !variable.is_field();
+            }
             let value = code.follow(owner);
             match Site::last_of(value) {
                 Some(site) if Words("parseObject readValue readTree fromJson").has(site.name) => {
-                    return true
+                    return true;
                 }
                 Some(site) if site.name.starts_with("get") => owner = site.receiver,
                 Some(_) => return false,

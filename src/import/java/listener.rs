@@ -2,7 +2,7 @@
 
 use super::code::{ClassRef, Code};
 use super::span::{Call, Root, Span};
-use super::{failures, hand_off, Scope};
+use super::{Scope, failures, hand_off};
 use crate::client_settings::{Consumer, Key};
 use crate::setting::Setting;
 use crate::system::Owner;
@@ -89,9 +89,10 @@ impl<'a> Listener<'a> {
             return inline(vec![value]);
         }
         if let ([method], 1..) = (&code.targets(value)[..], depth)
-            && let [result] = method.results().collect::<Vec<_>>()[..] {
-                return Self::of_value(code.follow(result), code, depth - 1);
-            }
+            && let [result] = method.results().collect::<Vec<_>>()[..]
+        {
+            return Self::of_value(code.follow(result), code, depth - 1);
+        }
         let is_exact = matches!(chain.map(|chain| chain.root), Some(Root::New { .. }));
         let class = code.type_of(value).and_then(|(name, file)| code.class(name, file));
         class.map(|class| Self::of_class(class, is_exact, code)).unwrap_or_default()

@@ -38,13 +38,13 @@ use outline::File;
 use span::{Call, Chain, Span};
 use values::Evaluator;
 
+use crate::Status;
 use crate::reader::Reader;
-use crate::report::{excerpt, At};
+use crate::report::{At, excerpt};
 use crate::source::{Format, Input};
 use crate::spring::Spring;
 use crate::system::Member;
 use crate::text::Text;
-use crate::Status;
 
 /// The context for evaluating code and reporting on it.
 struct Scope<'s, 'a, 'r> {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::span::Span;
-use super::tokens::{lex, Token};
+use super::tokens::{Token, lex};
 use crate::source::{Format, Input};
 
 /// The most tokens of the modifiers or the supertypes of a declaration.

@@ -2,10 +2,10 @@
 
 use super::buffers::STORING_CALLS;
 use super::callers::bind;
-use super::clients::{creates_message, Object, MAX_MESSAGE_USES};
-use super::failures::{is_after_failure, is_failure_ignored, Catch};
+use super::clients::{MAX_MESSAGE_USES, Object, creates_message};
+use super::failures::{Catch, is_after_failure, is_failure_ignored};
 use super::span::{Call, Chain, Root, Span};
-use super::{reordering, selector, threads, Scope};
+use super::{Scope, reordering, selector, threads};
 use crate::client_settings::{constant, set_constant};
 use crate::reader::Name;
 use crate::system::{Api, Context, Delay, Known, Owner, Routing, Send, Tag};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::code::Code;
-use super::failures::{enclosing_loop, occurrences, MAX_USES, REPORTS};
+use super::failures::{MAX_USES, REPORTS, enclosing_loop, occurrences};
 use super::guards::first_statement;
 use super::listener::ENTRIES;
 use super::site::Site;
@@ -21,7 +21,9 @@ const UNORDERED: Words = Words(
     "Set HashSet TreeSet Map HashMap TreeMap PriorityQueue PriorityBlockingQueue DelayQueue Stack",
 );
 /// Library calls whose result keeps the order of their input.
-const ORDERED_SOURCES: Words = Words("of asList listOf copyOf subList split lines readAllLines range rangeClosed stream map mapToObj filter toList collect values ArrayList LinkedList ArrayDeque LinkedBlockingQueue ArrayBlockingQueue ConcurrentLinkedQueue");
+const ORDERED_SOURCES: Words = Words(
+    "of asList listOf copyOf subList split lines readAllLines range rangeClosed stream map mapToObj filter toList collect values ArrayList LinkedList ArrayDeque LinkedBlockingQueue ArrayBlockingQueue ConcurrentLinkedQueue",
+);
 /// Calls that put an item aside.
 const KEEPING: Words = Words("add addLast offer push put");
 /// Calls that take the items of a collection in its own order.

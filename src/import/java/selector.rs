@@ -1,14 +1,14 @@
 //! What a `MessageQueueSelector` and its key make of a send.
 
+use super::Scope;
 use super::code::{Code, In, MethodRef};
-use super::key_origin::{Tracer, CHANGING};
+use super::key_origin::{CHANGING, Tracer};
 use super::site::Site;
 use super::span::{Root, Span};
-use super::Scope;
+use crate::Status;
 use crate::key::{KeyParts, Stability};
 use crate::report::At;
 use crate::system::{Known, Routing, Send};
-use crate::Status;
 
 /// The most variables and methods through which an index is followed.
 const MAX_PARTS: usize = 16;

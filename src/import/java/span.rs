@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::outline::File;
 use super::tokens::{Kind, Token};
-use crate::report::{excerpt, At};
+use crate::report::{At, excerpt};
 
 /// The most tokens, outside nested brackets, of an expression or a list of arguments.
 const MAX_TOKENS: usize = 400;

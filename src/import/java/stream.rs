@@ -8,10 +8,10 @@ use super::listener::Listener;
 use super::outline::File;
 use super::producers::{delay, read_context, tag};
 use super::span::{Call, Span};
-use super::{selector, Scope};
+use super::{Scope, selector};
 use crate::client_settings::Consumer;
 use crate::key::Stability;
-use crate::reader::{relaxed, Name};
+use crate::reader::{Name, relaxed};
 use crate::spring::{Bindings, Declarations};
 use crate::system::{Api, Client, Filter, Known, Member, Routing, Send, Tag};
 

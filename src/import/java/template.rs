@@ -2,7 +2,7 @@
 
 use super::producers::{begin, claim_payload, delay, is_awaited};
 use super::span::{Chain, Span};
-use super::{selector, Scope};
+use super::{Scope, selector};
 use crate::system::{Api, Delay, Known, Routing, Send, Tag};
 
 /// The positions of a method's arguments after the destination and the payload.

@@ -1,10 +1,10 @@
 //! Decides which thread runs a piece of code.
 
+use super::Scope;
 use super::code::{Code, MethodRef};
 use super::library::{runs_inline, suggests_deferral};
 use super::site::{Form, Site};
 use super::span::Span;
-use super::Scope;
 use crate::words::Words;
 
 /// Calls that always start work on another thread.

@@ -1,10 +1,10 @@
 //! Finds the code that may send or consume, and that no reader has understood.
 
-use super::clients::{of_type, Kind};
+use super::clients::{Kind, of_type};
 use super::outline::{File, Storage};
 use super::site::{Form, Site};
 use super::span::Span;
-use super::{library, template, Scope};
+use super::{Scope, library, template};
 use crate::report::excerpt;
 use crate::words::Words;
 

@@ -167,9 +167,10 @@ impl<'c, 'a> Evaluator<'c, 'a> {
         let class =
             self.code.type_of(receiver).and_then(|(name, file)| self.code.class(name, file));
         if let Some(field) = class.and_then(|class| self.code.field(class, &property))
-            && self.code.is_configured(field) {
-                return self.configured(field);
-            }
+            && self.code.is_configured(field)
+        {
+            return self.configured(field);
+        }
         let [method] = self.code.targets(chain.whole)[..] else { return None };
         let [result] = method.results().collect::<Vec<_>>()[..] else { return None };
         // The field of another object may have been set to anything.
@@ -237,12 +238,13 @@ impl<'c, 'a> Evaluator<'c, 'a> {
             [("+", i64::checked_add as fn(i64, i64) -> Option<i64>), ("*", i64::checked_mul)]
         {
             if let [first, rest @ ..] = &expression.split(sign)[..]
-                && !rest.is_empty() {
-                    return rest.iter().try_fold(self.range(*first)?, |(low, high), part| {
-                        let other = self.range(*part)?;
-                        apply(low, other.0).zip(apply(high, other.1))
-                    });
-                }
+                && !rest.is_empty()
+            {
+                return rest.iter().try_fold(self.range(*first)?, |(low, high), part| {
+                    let other = self.range(*part)?;
+                    apply(low, other.0).zip(apply(high, other.1))
+                });
+            }
         }
         let exact = |number| Some((number, number));
         match expression.tokens() {
@@ -259,7 +261,7 @@ impl<'c, 'a> Evaluator<'c, 'a> {
                     ("random" | "nextDouble", []) => return Some((0, 1)),
                     ("nextInt" | "nextLong", [bound]) => return Some((0, self.range(*bound)?.1)),
                     ("nextInt" | "nextLong", [low, high]) => {
-                        return Some((self.range(*low)?.0, self.range(*high)?.1))
+                        return Some((self.range(*low)?.0, self.range(*high)?.1));
                     }
                     ("ofMillis", _) => 1,
                     ("ofSeconds", _) => 1_000,

@@ -1,7 +1,7 @@
 //! The conditions and their verdicts.
 
-use lockstep_i18n::review::ReviewText;
 use lockstep_i18n::Locale;
+use lockstep_i18n::review::ReviewText;
 
 /// The answer to whether a condition, or all conditions, hold. The worst is the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,8 +2,8 @@
 //! guarantees decide whether the practice is safe, and it is also the lesson that shows the fault.
 
 use lockstep_analysis::guarantee::verdicts;
-use lockstep_i18n::review::ExampleText;
 use lockstep_i18n::Locale;
+use lockstep_i18n::review::ExampleText;
 use lockstep_scenario::{format, load, play};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::fact::Fact;

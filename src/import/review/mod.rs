@@ -9,15 +9,15 @@ mod sending;
 
 use std::collections::BTreeMap;
 
-use lockstep_i18n::review::{ExampleText, ReviewText};
 use lockstep_i18n::Locale;
+use lockstep_i18n::review::{ExampleText, ReviewText};
 
 use crate::report::At;
 use crate::system::{Member, Send, System};
 pub use condition::{Condition, Verdict};
 use example::{Examples, Practice};
-pub(crate) use overview::headline;
 pub use overview::Doubt;
+pub(crate) use overview::headline;
 
 /// The most sends of one kind that a review lists.
 const MAX_PLACES: usize = 30;

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_i18n::review::ReviewText;
 use lockstep_i18n::Locale;
+use lockstep_i18n::review::ReviewText;
 
 use super::{Check, Condition, Review, Verdict};
 use crate::Import;

@@ -1,6 +1,6 @@
 //! The conditions on the sends to a topic.
 
-use super::{Condition, Practice, Reviewer, Words, MAX_PLACES};
+use super::{Condition, MAX_PLACES, Practice, Reviewer, Words};
 use crate::setting::Quantity;
 use crate::system::{Api, Delay, Known, Owner, Routing, Send};
 

@@ -11,12 +11,12 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(crate) use releases::Starter;
 pub(crate) use stream::{Bindings, Declarations};
 
+use crate::Status;
 use crate::properties::Pair;
-use crate::reader::{relaxed, Reader};
-use crate::report::{excerpt, is_private, At};
+use crate::reader::{Reader, relaxed};
+use crate::report::{At, excerpt, is_private};
 use crate::source::Input;
 use crate::text::Text;
-use crate::Status;
 
 /// The most placeholders that one value may need.
 const MAX_PLACEHOLDERS: usize = 8;

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use super::{is_in_scope, shown, Properties};
-use crate::properties::{pairs, Pair};
-use crate::reader::{relaxed, Reader};
+use super::{Properties, is_in_scope, shown};
+use crate::properties::{Pair, pairs};
+use crate::reader::{Reader, relaxed};
 use crate::report::excerpt;
 use crate::source::{Format, Input};
 use crate::yaml;
@@ -189,9 +189,10 @@ fn merge_module(
                 }
             } else if let Some(old) =
                 all.values.insert(key.clone(), pair).filter(|_| is_in_scope(&key))
-                && all.values[&key].at != old.at {
-                    reader.ignored(old.at, reader.text.overridden(&shown(&old.key)));
-                }
+                && all.values[&key].at != old.at
+            {
+                reader.ignored(old.at, reader.text.overridden(&shown(&old.key)));
+            }
         }
     }
     all

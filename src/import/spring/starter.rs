@@ -1,13 +1,13 @@
 //! The keys of rocketmq-spring's starters, and applications' own keys that look like them.
 
-use super::{shown, Properties, Spring};
-use crate::client_settings::{constant, set_constant, switch, Consumer, Key};
+use super::{Properties, Spring, shown};
+use crate::Status;
+use crate::client_settings::{Consumer, Key, constant, set_constant, switch};
 use crate::properties::Pair;
-use crate::reader::{relaxed, Reader};
+use crate::reader::{Reader, relaxed};
 use crate::report::excerpt;
 use crate::setting::{Quantity, Setting};
 use crate::system::{Api, Client, Filter, Known, Member, Owner, Routing, Send, Tag};
-use crate::Status;
 
 /// The most applications' own prefixes that are asked about.
 const MAX_GUESSES: usize = 6;

@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 
 use super::releases::Binder;
-use super::{misspelt_key, shown, Properties, Spring};
-use crate::client_settings::{constant, set_constant, switch, Consumer, Key};
-use crate::key::{expression_words, Stability};
+use super::{Properties, Spring, misspelt_key, shown};
+use crate::client_settings::{Consumer, Key, constant, set_constant, switch};
+use crate::key::{Stability, expression_words};
 use crate::properties::Pair;
-use crate::reader::{relaxed, Name, Reader};
-use crate::report::{excerpt, At};
+use crate::reader::{Name, Reader, relaxed};
+use crate::report::{At, excerpt};
 use crate::setting::{Quantity, Setting};
 use crate::system::{Api, Client, Delay, Filter, Known, Member, Owner, Routing, Send, Tag};
 use crate::text::Text;
-use crate::{write, Status};
+use crate::{Status, write};
 
 /// The prefix of the keys that all binders have, and that of RocketMQ's own.
 const COMMON: &str = "spring.cloud.stream.";
@@ -181,10 +181,11 @@ impl<'a> Spring<'a> {
                     reader.missing(at, reader.text.undeclared_binding(&excerpt(binding.name)));
                 }
                 if (declared(true) || !is_declared && binding.is_input())
-                    && let Some((mut value, at)) = binding.consumer(reader) {
-                        value.member.client.is_certain = !is_doubtful;
-                        bindings.inputs.push(Bound { module, name: name.clone(), at, value });
-                    }
+                    && let Some((mut value, at)) = binding.consumer(reader)
+                {
+                    value.member.client.is_certain = !is_doubtful;
+                    bindings.inputs.push(Bound { module, name: name.clone(), at, value });
+                }
                 if declared(false) || !is_declared && !binding.is_input() {
                     let (mut value, at) = binding.output(reader);
                     value.is_doubtful = is_doubtful;

@@ -71,8 +71,7 @@ fn keys_of_the_old_binder_apply_only_to_the_old_binder() {
 
 #[test]
 fn only_the_active_profile_applies() {
-    let text =
-        "rocketmq:\n  simple-consumer:\n    consumer-group: ledger\n    topic: payments\n---\n\
+    let text = "rocketmq:\n  simple-consumer:\n    consumer-group: ledger\n    topic: payments\n---\n\
         spring.config.activate.on-profile: staging\nrocketmq.simple-consumer.topic: rehearsals\n";
     answered(&[text], "profile", "none").has_line(&["reads payments"]);
     answered(&[text], "profile", "staging").has_line(&["reads rehearsals"]);

@@ -75,7 +75,9 @@ fn names_come_from_enums_formats_and_configuration_classes() {
         r#"String.format("%s%s", "ord", "ers")"#,
         "settings.getMainTopic()",
     ] {
-        let code = format!("class A {{ Settings settings; RocketMQTemplate mq; void f() {{ mq.syncSend({topic}, 1); }} }}");
+        let code = format!(
+            "class A {{ Settings settings; RocketMQTemplate mq; void f() {{ mq.syncSend({topic}, 1); }} }}"
+        );
         read(&[declarations, &code, "shop.main-topic=orders"]).has_line(&["producer p1 to orders"]);
     }
 }
@@ -102,10 +104,12 @@ fn wrapper_is_read_for_each_of_its_callers() {
 
 #[test]
 fn setters_belong_to_their_own_object() {
-    assert!(case("unrelated-setters.java", &[])
-        .entries
-        .iter()
-        .all(|entry| entry.status != Status::Missing));
+    assert!(
+        case("unrelated-setters.java", &[])
+            .entries
+            .iter()
+            .all(|entry| entry.status != Status::Missing)
+    );
     case("producer-attempts.java", &[]).lacks("max-attempts").has_entry(
         Status::NotModelled,
         Some(3),
@@ -115,7 +119,9 @@ fn setters_belong_to_their_own_object() {
 
 #[test]
 fn listener_configures_its_consumer_before_the_start() {
-    let code = format!("{ORDERLY} class 计费 {{}}\n{ORDERLY} class Billing计费 {{ public void prepareStart(DefaultMQPushConsumer c) {{ c.setMaxReconsumeTimes(2); }} }}");
+    let code = format!(
+        "{ORDERLY} class 计费 {{}}\n{ORDERLY} class Billing计费 {{ public void prepareStart(DefaultMQPushConsumer c) {{ c.setMaxReconsumeTimes(2); }} }}"
+    );
     read(&[&code]).has_line(&["max-reconsume-times 2"]);
 }
 

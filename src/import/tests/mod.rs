@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 
 use lockstep_i18n::Locale;
 
-use crate::{import, import_sources, Condition, Import, Source, Status, Verdict};
+use crate::{Condition, Import, Source, Status, Verdict, import, import_sources};
 
 macro_rules! fixtures {
     ($($name:ident $file:literal)*) => {

@@ -31,9 +31,11 @@ fn only_the_code_that_uses_rocketmq_and_what_it_refers_to_is_read() {
         ("b/src/main/resources/application.yml", "broken: [yaml"),
         ("tool/main.go", "import \"github.com/apache/rocketmq-client-go/v2\""),
     ]);
-    assert!(found
-        .iter()
-        .all(|source| !source.name().contains("Unrelated") && !source.name().starts_with("b/")));
+    assert!(
+        found
+            .iter()
+            .all(|source| !source.name().contains("Unrelated") && !source.name().starts_with("b/"))
+    );
     let result = import_sources(&found, &[], Locale::En);
     result.has_line(&["group billing reads orders"]).has_entry(
         Status::Missing,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::index::FactIndex;
-use lockstep_scenario::{achieved, apply_hint, load, play, Evidence};
+use lockstep_scenario::{Evidence, achieved, apply_hint, load, play};
 
 use super::*;
 use Condition::*;
@@ -21,7 +21,10 @@ pub(super) const SEND: &str = r#"mq.syncSendOrderly("prices", id, id);"#;
 
 fn faulty() -> Vec<(Condition, Import)> {
     let with = |old: &str, new: &str| read(&[&SAFE.replace(old, new)]);
-    let unordered = ["mqadmin updateTopic -t parcels -a +message.type=NORMAL\nmqadmin updateSubGroup -g tracking", GRPC];
+    let unordered = [
+        "mqadmin updateTopic -t parcels -a +message.type=NORMAL\nmqadmin updateSubGroup -g tracking",
+        GRPC,
+    ];
     let other = r#"@RocketMQMessageListener(topic = "stock", consumerGroup = "shelf") class B {}"#;
     let hasty = "SimpleConsumer c = provider.newSimpleConsumerBuilder().build(); \
         c.receive(1, Duration.ofSeconds(3));";

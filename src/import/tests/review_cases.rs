@@ -1,6 +1,6 @@
 //! The review of whole programs, from `cases/review`.
 
-use super::review::{findings, SAFE, SEND};
+use super::review::{SAFE, SEND, findings};
 use super::*;
 use crate::Project;
 use Condition::*;

@@ -31,9 +31,11 @@ fn retry_limit_depends_on_the_binder() {
 
 #[test]
 fn thread_count_depends_on_the_starter() {
-    assert!(case("thread-max.java", &[])
-        .has_entry(Status::Assumed, Some(1), "threads 1")
-        .asks("starter"));
+    assert!(
+        case("thread-max.java", &[])
+            .has_entry(Status::Assumed, Some(1), "threads 1")
+            .asks("starter")
+    );
     case("thread-max.java", &["starter=2.3.0-or-later"]).has_entry(
         Status::Missing,
         Some(1),
@@ -89,9 +91,9 @@ fn value_that_is_not_understood_becomes_a_question() {
     }
     for value in ["ture", "true # 顺序"] {
         let text = STREAM.replace("orderly: true", &format!("orderly: '{value}'"));
-        assert!(read(&[&text])
-            .has_entry(Status::Missing, Some(19), value)
-            .asks("accounting.listener"));
+        assert!(
+            read(&[&text]).has_entry(Status::Missing, Some(19), value).asks("accounting.listener")
+        );
     }
 }
 

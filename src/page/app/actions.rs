@@ -8,8 +8,8 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 use lockstep_view::diagram::TokenState;
 
-use super::slices::addressed;
 use super::Root;
+use super::slices::addressed;
 use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::msg::Msg;
 use crate::state::selected_violation::SelectedViolation;

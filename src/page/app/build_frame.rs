@@ -7,14 +7,14 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::{MessageQueue, Ms, TopicId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Differences, Side};
-use lockstep_view::diagram::{project, DiagramView, LockView, Options};
+use lockstep_view::diagram::{DiagramView, LockView, Options, project};
 
 use super::comparison::ComparisonState;
 use super::view_state::ViewState;
 use crate::i18n::Locale;
 use crate::player::{EditedSource, Player};
 use crate::state::frame::Frame;
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::scenario::{Scenario, lang};
 use crate::state::run::RunData;
 use crate::state::selected_violation::SelectedViolation;
 use crate::state::settings::Settings;

@@ -10,8 +10,8 @@ use std::rc::Rc;
 use lockstep_core::bench;
 use yew::prelude::*;
 
-use super::component::RootMsg;
 use super::Root;
+use super::component::RootMsg;
 use crate::platform::worker::EncodedJob;
 use crate::state::focus_view;
 use crate::state::frame::Frame;
@@ -89,7 +89,7 @@ static CODE: Code = Code {
 /// Downloads the chunk. The loader reports the cause of a failure on the console.
 #[cfg(feature = "split")]
 pub(super) async fn load() -> Option<&'static Code> {
-    use wasm_split_helpers::{wasm_split, SplitLoaderError};
+    use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
     #[wasm_split(chunk, fallible)]
     fn code() -> Result<&'static Code, SplitLoaderError> {
@@ -107,7 +107,7 @@ pub(super) async fn load() -> Option<&'static Code> {
 /// Downloads and installs the lesson chunk. After a failure, the main chunk asks for it again.
 #[cfg(feature = "split")]
 async fn load_lesson_parts() -> bool {
-    use wasm_split_helpers::{wasm_split, SplitLoaderError};
+    use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
     #[wasm_split(lesson, fallible)]
     fn install() -> Result<(), SplitLoaderError> {

@@ -1,7 +1,7 @@
 //! The root Yew component, [`Root`].
 
 use super::welcome::{is_first_visit, start_tour};
-use crate::state::lesson::scenario::{lang, Scenario, FIRST, FIRST_TEXT};
+use crate::state::lesson::scenario::{FIRST, FIRST_TEXT, Scenario, lang};
 use crate::state::lesson::scenes::SceneId;
 use crate::state::lesson::stops::Stop;
 use std::rc::Rc;
@@ -39,8 +39,8 @@ use crate::state::setup;
 use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus::{self, FocusKeeper};
 use crate::ui::storage::PageWarning;
-use crate::ui::workbench::splitter;
 use crate::ui::workbench::MAX_QUEUES;
+use crate::ui::workbench::splitter;
 
 /// Diagram size in the reference window, used until it is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::Root;
 use super::component::RootMsg;
 use super::fetch::fetch_lesson;
 use super::link::{Entry, Link};
-use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
 use crate::state::focus_view::Request;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::link::Entry;
 use super::Root;
+use super::link::Entry;
 use crate::player::Effect;
 use crate::state::history::Version;
 use crate::state::msg::{Against, Msg};

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::link::Link;
 use super::Root;
+use super::link::Link;
 use crate::i18n::Locale;
 use crate::platform::embed::{is_embedded, option, page_url};
 use crate::platform::paint::Painter;

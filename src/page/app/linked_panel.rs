@@ -1,8 +1,8 @@
 //! The link parameters for what the sender was looking at: `tab`, `select`, `group` and `inside`.
 
-use super::link::{decode, Link, PLAYGROUND_PARAMETER, WORKBENCH_PARAMETER};
-use super::persistence::{subject, word};
 use super::Root;
+use super::link::{Link, PLAYGROUND_PARAMETER, WORKBENCH_PARAMETER, decode};
+use super::persistence::{subject, word};
 use crate::platform::embed::is_embedded;
 use crate::state::msg::{Msg, Tab};
 use crate::state::opened::Opened;

@@ -11,14 +11,14 @@ use lockstep_sim::base::ids::{
 use lockstep_sim::world::subject::Subject;
 use yew::Callback;
 
-use super::link::{Entry, Link};
 use super::Root;
+use super::link::{Entry, Link};
 use crate::platform::storage::{read_for_tab, tab_storage, write_for_tab};
 use crate::player::bookmarks;
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Msg, Tab};
-use crate::state::storage::{watch, Watcher};
+use crate::state::storage::{Watcher, watch};
 
 /// Prefix of the storage keys for lesson state.
 const LESSON: &str = "lockstep.lesson.";

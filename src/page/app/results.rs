@@ -1,7 +1,7 @@
 //! The choice between the diagram and the Results view.
 
-use super::link::Link;
 use super::Root;
+use super::link::Link;
 use crate::platform::embed::is_embedded;
 use crate::state::msg::{Msg, Tab};
 

@@ -6,8 +6,8 @@ use lockstep_scenario::{load, with_title};
 use yew::Callback;
 
 use super::Root;
-use crate::i18n::panel::new_scenario;
 use crate::i18n::Locale;
+use crate::i18n::panel::new_scenario;
 use crate::state::history::{History, Version};
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Msg, Tab};

@@ -5,14 +5,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::{results, Root};
-use crate::i18n::panel::new_scenario;
+use super::{Root, results};
 use crate::i18n::Locale;
+use crate::i18n::panel::new_scenario;
 use crate::platform::clipboard::copy_then;
 use crate::platform::embed::page_url;
 use crate::state::msg::Msg;
 use crate::state::storage::title_of;
-use crate::ui::lazy::{lazy, Part};
+use crate::ui::lazy::{Part, lazy};
 use crate::ui::share::Shared;
 
 /// State of sharing.

@@ -13,7 +13,7 @@ use crate::platform::real_time;
 use crate::player::SeekKind;
 use crate::state::lesson::divergence::DivergenceSearch;
 use crate::state::msg::{Msg, StepSize};
-use crate::state::slice::{Slice, Status, FIRST_SLICE_MS, SLICE_MS};
+use crate::state::slice::{FIRST_SLICE_MS, SLICE_MS, Slice, Status};
 use crate::ui::progress::{Progress, Task, TaskProgress};
 
 /// Maximum number of messages that wait for a seek. A held key sends steps faster than a heavy run

@@ -1,7 +1,7 @@
 //! The first screen: when it is shown, and how its scenes start.
 
-use super::link::Link;
 use super::Root;
+use super::link::Link;
 use crate::platform::embed::is_embedded;
 use crate::platform::media::prefers_reduced_motion;
 use crate::platform::storage::{read, write};

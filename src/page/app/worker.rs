@@ -1,7 +1,7 @@
 //! Entry point of the module in a worker.
 
 use super::chunk;
-use crate::platform::worker::{post, post_failure, EncodedJob};
+use crate::platform::worker::{EncodedJob, post, post_failure};
 use crate::state::job::{Job, Report};
 
 /// Minimum time between two progress messages, in ms.

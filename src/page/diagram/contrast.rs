@@ -1,15 +1,15 @@
 //! The processed order of a lesson before and after a change, around their first difference.
 
-use lockstep_analysis::explain::{reason, Reason, Run};
+use lockstep_analysis::explain::{Reason, Run, reason};
 use lockstep_analysis::index::FactIndex;
-use lockstep_scenario::{achieved, Evidence, Program};
+use lockstep_scenario::{Evidence, Program, achieved};
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::processed::{Entry, Mark, Processed};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
 use crate::diagram::missing::place_missing;
-use crate::state::message::{is_failure, MessageState};
+use crate::state::message::{MessageState, is_failure};
 
 /// Most events of a run that are compared.
 const MAX_EVENTS: u32 = 30_000;

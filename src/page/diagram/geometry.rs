@@ -44,11 +44,7 @@ impl Rect {
 
 /// Returns the value at a fraction of the way from one to another.
 pub(crate) fn lerp(from: f64, to: f64, share: f64) -> f64 {
-    if from == to {
-        to
-    } else {
-        from * (1.0 - share) + to * share
-    }
+    if from == to { to } else { from * (1.0 - share) + to * share }
 }
 
 /// Returns the fraction of a range that lies below a value.

@@ -72,7 +72,7 @@ fn place(view: &DiagramView, selection: Option<Subject>) -> Option<(usize, Optio
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use lockstep_sim::session::Session;
-    use lockstep_view::diagram::{project, Options};
+    use lockstep_view::diagram::{Options, project};
     use lockstep_view::history::History;
 
     use super::*;

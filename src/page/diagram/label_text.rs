@@ -173,11 +173,7 @@ impl LabelText {
 
     /// Returns the name of a queue.
     pub(crate) fn queue(self, queue: &QueueView) -> &str {
-        if queue.retry {
-            self.retry_queue()
-        } else {
-            &queue.name
-        }
+        if queue.retry { self.retry_queue() } else { &queue.name }
     }
 
     /// Formats a number of queues.

@@ -5,8 +5,8 @@ use super::geometry::Rect;
 use super::layout::width;
 use super::text::DiagramText;
 use crate::diagram::label_text::LabelText;
-use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
+use crate::i18n::focus_view::SceneText;
 use crate::state::message::{Commits, MessageState};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

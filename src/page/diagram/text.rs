@@ -7,7 +7,7 @@ use lockstep_view::lifecycle::State;
 
 use crate::diagram::label_text::LabelText;
 use crate::diagram::lifecycle_text::LifecycleText;
-use crate::i18n::{catalogue, span, Locale};
+use crate::i18n::{Locale, catalogue, span};
 
 /// Returns RocketMQ's name for a topic type.
 pub(crate) fn type_name(kind: TopicType) -> &'static str {
@@ -167,9 +167,5 @@ pub(crate) fn state_name(state: State, is_transactional: bool, locale: Locale) -
 
 /// Returns a duration as the lessons write it: in milliseconds if it is less than a second.
 pub(crate) fn duration(ms: Ms) -> String {
-    if ms < 1_000 {
-        format!("{ms} ms")
-    } else {
-        span(ms)
-    }
+    if ms < 1_000 { format!("{ms} ms") } else { span(ms) }
 }

@@ -1,7 +1,7 @@
 //! Clipboard access.
 
 use js_sys::Promise;
-use wasm_bindgen_futures::{spawn_local, JsFuture};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 /// Copies text to the clipboard and later calls `done` with whether that succeeded. Browsers allow
 /// the write only during a click or key press.

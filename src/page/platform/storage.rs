@@ -1,7 +1,7 @@
 //! Local storage, and the session storage of this browser tab. Writes here may fail silently, which
 //! suits settings; what a user enters goes through `state::storage`.
 
-use web_sys::{window, Storage};
+use web_sys::{Storage, window};
 
 use super::embed::is_embedded;
 

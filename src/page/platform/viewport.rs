@@ -4,7 +4,7 @@
 //! `client_width` use an element's own CSS pixels, each of which is [`zoom`] viewport pixels.
 #![allow(clippy::disallowed_methods, reason = "this module corrects the browser's rectangles")]
 
-use web_sys::{window, DomRect, Element, Range};
+use web_sys::{DomRect, Element, Range, window};
 
 /// Root attribute that `www/loader/zoom.js` sets if the browser divides client rectangles by the
 /// element's zoom.
@@ -67,11 +67,7 @@ pub(crate) fn svg_length_correction(element: &Element) -> f64 {
 /// Returns an element's zoom if the root has `attribute`, and otherwise 1.
 fn zoom_if(attribute: &str, element: &Element) -> f64 {
     let root = element.owner_document().and_then(|document| document.document_element());
-    if root.is_some_and(|root| root.has_attribute(attribute)) {
-        zoom(element)
-    } else {
-        1.0
-    }
+    if root.is_some_and(|root| root.has_attribute(attribute)) { zoom(element) } else { 1.0 }
 }
 
 /// Returns an element's bounding rectangle in viewport pixels.

@@ -3,8 +3,8 @@
 
 use gloo_events::EventListener;
 use js_sys::{Function, Object, Reflect};
-use serde::de::DeserializeOwned;
 use serde::Serialize;
+use serde::de::DeserializeOwned;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlLinkElement, MessageEvent, WorkerOptions, WorkerType};
 

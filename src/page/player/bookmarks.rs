@@ -7,7 +7,7 @@ use lockstep_sim::base::hash::StableHasher;
 use lockstep_sim::base::ids::Ms;
 
 use crate::i18n::clock;
-use crate::state::storage::{self, title_of, Area, File, Kind};
+use crate::state::storage::{self, Area, File, Kind, title_of};
 
 pub(crate) const PREFIX: &str = "lockstep.bookmarks.";
 

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use lockstep_view::compare::Side;
 
-use super::edited_source::{end_of, text_of, EditedSource};
+use super::edited_source::{EditedSource, end_of, text_of};
 use super::{Player, SeekKind};
 use crate::state::lesson::scenario::Scenario;
 use crate::state::run::RunOwner;

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{achieved, solution, solution_with, Evidence};
+use lockstep_scenario::{Evidence, achieved, solution, solution_with};
 use lockstep_sim::base::ids::Ms;
 
 use super::Player;

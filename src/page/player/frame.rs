@@ -5,10 +5,10 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 
-use super::auto_pause::{past, stops};
 use super::Player;
+use super::auto_pause::{past, stops};
 use crate::state::msg::StopAt;
-use crate::state::slice::{Status, EVENTS_PER_UNIT, SLICE_MS};
+use crate::state::slice::{EVENTS_PER_UNIT, SLICE_MS, Status};
 
 /// The user's choices that can hold or pause playback.
 #[derive(Clone, Copy)]

@@ -4,7 +4,7 @@ use lockstep_scenario::Lang;
 use lockstep_sim::base::ids::Ms;
 
 use super::Player;
-use crate::state::guide::{reading_ms, GUIDED};
+use crate::state::guide::{GUIDED, reading_ms};
 use crate::state::storage::{self, Area};
 
 /// Session storage key of the user's choice between guided and fixed pacing.

@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
 
-use super::live::Gap;
 use super::Player;
+use super::live::Gap;
 use crate::diagram::motion::interest;
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::Cue;
 use crate::i18n::Locale;
-use crate::state::lesson::stops::{locate, stops, Stop};
+use crate::state::lesson::stops::{Stop, locate, stops};
 use crate::state::motion::{Lookahead, Motion, Passage, Playhead};
 use crate::state::msg::StopAt;
 use crate::state::slice::FIRST_SLICE_MS;

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 
-use super::{session, Player};
+use super::{Player, session};
 use crate::state::clock::LONGEST_FRAME_MS;
-use crate::state::lesson::scenes::{Phase, SceneId, Tour, Welcome, OPENING, OUTCOME_MS};
+use crate::state::lesson::scenes::{OPENING, OUTCOME_MS, Phase, SceneId, Tour, Welcome};
 
 /// The real time for which the tour shows a button before it presses that.
 const BUTTON_MS: f64 = 2_500.0;

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Ms;
 
 use super::Player;
 use crate::state::seek::Seek;
-use crate::state::slice::{Status, FIRST_SLICE_MS, SLICE_MS};
+use crate::state::slice::{FIRST_SLICE_MS, SLICE_MS, Status};
 use crate::state::trail::Pace;
 
 /// Facts that one unit of work adds to the timeline, the history and the fact index.
@@ -154,11 +154,7 @@ impl Player {
 
     /// Returns the time that the page shows, in ms: the clock's, or that of a seek on its way.
     pub(crate) fn shown_ms(&self) -> f64 {
-        if self.is_seeking() {
-            self.reached_ms() as f64
-        } else {
-            self.clock.now_ms()
-        }
+        if self.is_seeking() { self.reached_ms() as f64 } else { self.clock.now_ms() }
     }
 
     fn reached_ms(&self) -> Ms {

@@ -68,7 +68,7 @@ impl ComparisonOwner {
     }
 
     pub(crate) fn write(&self) -> RefMut<'_, Comparison> {
-        self.0 .0.borrow_mut()
+        self.0.0.borrow_mut()
     }
 }
 

@@ -291,7 +291,7 @@ impl RunOwner {
     }
 
     pub(crate) fn write(&self) -> RefMut<'_, RunData> {
-        self.0 .0.borrow_mut()
+        self.0.0.borrow_mut()
     }
 }
 

@@ -1,7 +1,7 @@
 //! The violation selected for explanation. It stays selected while the user steps through its
 //! report.
 
-use lockstep_analysis::violation::{violation_report, ViolationReport};
+use lockstep_analysis::violation::{ViolationReport, violation_report};
 use lockstep_sim::monitor::tracker::Breach;
 use lockstep_sim::world::World;
 

@@ -26,11 +26,7 @@ pub(crate) enum Status {
 impl Status {
     /// Returns [`Self::Done`] if `is_done`.
     pub(crate) fn done_if(is_done: bool) -> Self {
-        if is_done {
-            Self::Done
-        } else {
-            Self::Pending
-        }
+        if is_done { Self::Done } else { Self::Pending }
     }
 }
 

@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::processed::Processed;
 use lockstep_sim::world::World;
-use lockstep_view::timeline::{RowKey, Window, OPEN_MS};
+use lockstep_view::timeline::{OPEN_MS, RowKey, Window};
 
 /// Returns the stalls of a queue's row in a window. Those less than a pixel apart are merged.
 pub(crate) fn timeline_stalls(

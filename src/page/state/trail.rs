@@ -15,7 +15,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::itinerary::{
-    is_inner_movement, is_movement, waves_through_caches, Leg, Station, Wave,
+    Leg, Station, Wave, is_inner_movement, is_movement, waves_through_caches,
 };
 
 use super::flow::Flow;

@@ -10,18 +10,18 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::state::focus_view::{use_focus_view, FocusView, Request};
+use crate::state::focus_view::{FocusView, Request, use_focus_view};
 use crate::state::frame::Frame;
-use crate::state::lesson::scenes::{Welcome, SCENES};
+use crate::state::lesson::scenes::{SCENES, Welcome};
 use crate::state::msg::{Msg, StepSize, Tab};
 use crate::state::setup::use_setup;
 use crate::state::teaching::context::use_teaching;
 use crate::ui::actions::by_key;
-use crate::ui::diagram::{select, CARD_BUTTON};
+use crate::ui::diagram::{CARD_BUTTON, select};
 use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::focus;
 use crate::ui::glossary::{self, Reader};
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::keys_text::KeysText;
 use crate::ui::lazy::cancel_pending_dialog;
 use crate::ui::lesson::answering::answer_by_key;
@@ -215,7 +215,7 @@ fn card_key(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<ActionTarget> {
         ("s" | "S", Some(subject @ Subject::Producer(_))) | ("f" | "F", Some(subject)) => subject,
         ("s" | "S", _) => Subject::Producer(frame.diagram.producers.first()?.id),
         ("f" | "F", None) => {
-            return Some(ActionTarget::Broker(frame.diagram.queues.first()?.queue.broker))
+            return Some(ActionTarget::Broker(frame.diagram.queues.first()?.queue.broker));
         }
         _ => return None,
     };

@@ -29,11 +29,7 @@ pub(crate) fn split(word: &str) -> Option<(&str, u32)> {
     let (series, number) = word.split_at(digits);
     let is_series =
         (1..=2).contains(&series.len()) && series.chars().all(|c| c.is_ascii_uppercase());
-    if is_series {
-        Some((series, number.parse().ok()?))
-    } else {
-        None
-    }
+    if is_series { Some((series, number.parse().ok()?)) } else { None }
 }
 
 /// Returns the colour of a label's series, or `None` if the run has no such series.

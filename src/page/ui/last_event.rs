@@ -35,11 +35,7 @@ pub(crate) fn install_sentences() {
 }
 
 fn sentence_at(frame: &Frame, event: u32) -> Option<String> {
-    if cfg!(feature = "split") {
-        DESCRIBE.get()?(frame, event)
-    } else {
-        describe(frame, event)
-    }
+    if cfg!(feature = "split") { DESCRIBE.get()?(frame, event) } else { describe(frame, event) }
 }
 
 fn describe(frame: &Frame, event: u32) -> Option<String> {

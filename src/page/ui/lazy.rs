@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::diagram::layout::{install_rows, Picture};
+use crate::diagram::layout::{Picture, install_rows};
 use crate::diagram::scene::Scene;
 use crate::i18n::Locale;
 use crate::platform::panic::PanicText;
@@ -21,7 +21,7 @@ use crate::state::playground::context::Playground;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::code::CodePane;
 use crate::ui::course::{Challenges, SearchProps, SearchResults};
-use crate::ui::diagram::{marks, motion_line, AccessibleList, Overlay};
+use crate::ui::diagram::{AccessibleList, Overlay, marks, motion_line};
 use crate::ui::keys::Legend;
 use crate::ui::last_event::install_sentences;
 use crate::ui::lesson::{Exercise, Notes, Takeaway, Timeline};

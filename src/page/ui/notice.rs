@@ -9,7 +9,7 @@ use crate::i18n::number;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::{Msg, Notice};
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::offline_text::OfflineText;
 use crate::ui::shell_text::Shell;
 

@@ -15,7 +15,7 @@ use crate::state::setup::use_setup;
 use crate::ui::code::use_has_code;
 use crate::ui::diagram::Diagram;
 use crate::ui::keys::Keys;
-use crate::ui::lazy::{lazy, playground_parts, Part};
+use crate::ui::lazy::{Part, lazy, playground_parts};
 use crate::ui::lesson;
 use crate::ui::notice::notice;
 use crate::ui::page_header::title;

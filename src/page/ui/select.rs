@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use super::icon::{icon, Icon};
+use super::icon::{Icon, icon};
 
 /// One option.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,19 +3,19 @@
 use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions};
-use lockstep_scenario::{extend_run, RUN_EXTENSION_MS};
+use lockstep_scenario::{RUN_EXTENSION_MS, extend_run};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::focus;
-use super::icon::{sized, Icon};
+use super::icon::{Icon, sized};
 use super::keys::is_typing;
 use crate::i18n::setup::SetupText;
-use crate::i18n::{span, Locale};
+use crate::i18n::{Locale, span};
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::setup::{use_setup, Request};
+use crate::state::setup::{Request, use_setup};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct SetupButtonProps {

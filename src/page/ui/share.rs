@@ -9,12 +9,12 @@ use web_sys::{HtmlElement, HtmlInputElement, Node};
 use yew::prelude::*;
 
 use crate::i18n::Locale;
-use crate::state::setup::{use_setup, Request};
+use crate::state::setup::{Request, use_setup};
 use crate::ui::copy::{CopyButton, ManualCopy};
 use crate::ui::embed::text::EmbedText;
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
-use crate::ui::presenter::{is_local, WorkshopText};
+use crate::ui::icon::{Icon, icon};
+use crate::ui::presenter::{WorkshopText, is_local};
 use crate::ui::shell_text::Shell;
 
 /// The result of one click on Share.

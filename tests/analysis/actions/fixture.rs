@@ -2,15 +2,15 @@
 
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
-use lockstep_scenario::{load, Program};
+use lockstep_scenario::{Program, load};
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, SeriesId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
-use lockstep_view::actions::{machinery, ActionTarget};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::{ActionTarget, machinery};
 
 /// Plays a program up to `at_ms`.
 pub(super) fn at(program: &Program, at_ms: Ms) -> Session {

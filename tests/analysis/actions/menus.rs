@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{load, with_injected_commands};
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::{available_actions, ActionTarget, Draft};
+use lockstep_view::actions::{ActionTarget, Draft, available_actions};
 
 use super::fixture::{at, history, small, things, world_at};
 use crate::support::texts;

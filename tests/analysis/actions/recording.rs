@@ -8,14 +8,14 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
-use lockstep_scenario::{load, parse, with_injected_commands, Program};
+use lockstep_scenario::{Program, load, parse, with_injected_commands};
 use lockstep_sim::base::ids::{Ms, SeriesId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::{available_actions, behind, next_of, Draft};
+use lockstep_view::actions::{Draft, available_actions, behind, next_of};
 
 use super::fixture::{at, history, small, things, world_at};
-use crate::analysis::helpers::{exhaustive, LESSONS, REGRESSIONS, REPORTS};
+use crate::analysis::helpers::{LESSONS, REGRESSIONS, REPORTS, exhaustive};
 use crate::support::texts;
 
 /// The distinct commands of all actions currently offered.

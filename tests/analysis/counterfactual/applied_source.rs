@@ -1,6 +1,6 @@
 //! A fix that is written into the source gives the run that was verified.
 
-use lockstep_analysis::counterfactual::{source_with_change, with_change, Change};
+use lockstep_analysis::counterfactual::{Change, source_with_change, with_change};
 use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};

@@ -3,18 +3,18 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_analysis::counterfactual::{attempt, Change, Counterfactual, Effect};
+use lockstep_analysis::counterfactual::{Change, Counterfactual, Effect, attempt};
 use lockstep_analysis::diagnose::{Cause, Diagnosis};
-use lockstep_analysis::explain::{why, About, Run};
+use lockstep_analysis::explain::{About, Run, why};
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::Ms;
 
-use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::Repairs as _;
+use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::{
-    changed, fails, found, map_lessons_and_reports, Scenario, SUSPENDED,
+    SUSPENDED, Scenario, changed, fails, found, map_lessons_and_reports,
 };
 
 /// A handler outlasts the invisible time while its consumer is closed.

@@ -1,8 +1,8 @@
 //! No fix violates an order or single ownership that holds without it, and a suggested shutdown
 //! wait is long enough.
 
-use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::Repairs as _;
+use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::{at, find, findings, offered, with};
 
 const JOINS: &str = "\
@@ -30,9 +30,11 @@ run until 300s
 #[test]
 fn no_fix_introduces_a_violation() {
     for text in [JOINS, LEASE] {
-        assert!(with(text, &lockstep_analysis::counterfactual::Change::Without(Vec::new()))
-            .violations()
-            .is_empty());
+        assert!(
+            with(text, &lockstep_analysis::counterfactual::Change::Without(Vec::new()))
+                .violations()
+                .is_empty()
+        );
         for found in findings(text) {
             for change in &found.repairs() {
                 assert!(with(text, change).violations().is_empty(), "{text}{change:?}");

@@ -1,15 +1,15 @@
 //! Fixes are printed in the scenario language: the text between backticks can be pasted into a
 //! scenario unchanged and has the promised effect.
 
-use lockstep_analysis::explain::{why, About, Run};
+use lockstep_analysis::explain::{About, Run, why};
 use lockstep_analysis::index::FactIndex;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{load, play};
 use lockstep_sim::session::Session;
 
 use crate::analysis::helpers::Repairs as _;
-use crate::analysis::helpers::{at, handled_at, line_errors, lines, map_corpus, SUSPENDED};
+use crate::analysis::helpers::{SUSPENDED, at, handled_at, line_errors, lines, map_corpus};
 
 /// Covers the fixes of diagnoses. `verification.rs` covers those of explanations.
 #[test]

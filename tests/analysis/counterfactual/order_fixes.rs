@@ -9,7 +9,7 @@ use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::session::Session;
 
 use crate::analysis::helpers::Repairs as _;
-use crate::analysis::helpers::{find, findings, map_corpus, with, Scenario};
+use crate::analysis::helpers::{Scenario, find, findings, map_corpus, with};
 
 /// The message group that a finding is about, and whether it concerns storage order.
 fn order_of(session: &Session, problem: &Cause) -> Option<(SeriesId, bool)> {

@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::Fact;
 
 use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
-    at, changed, find, left_out, map_corpus, offered, played, Scenario,
+    Scenario, at, changed, find, left_out, map_corpus, offered, played,
 };
 
 /// A send is lost in one partition; the other partitions are unrelated.

@@ -2,16 +2,16 @@
 //! works when substituted.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{load, play, Evidence, Program, State};
+use lockstep_i18n::sentence::Speaker;
+use lockstep_scenario::{Evidence, Program, State, load, play};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
 use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
-    applied, at, fifo, findings, handled_at, offered, played, with, LESSONS, REGRESSIONS, REPORTS,
+    LESSONS, REGRESSIONS, REPORTS, applied, at, fifo, findings, handled_at, offered, played, with,
 };
 use crate::support::files;
 

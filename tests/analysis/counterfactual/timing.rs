@@ -1,12 +1,12 @@
 //! Fixes are tried at exactly the queried time, even between two events of one millisecond. The
 //! pasted line, applying the fix immediately and the comparison run all give the same result.
 
-use lockstep_analysis::counterfactual::{verified_fixes, verified_fixes_at, with_change, Change};
-use lockstep_analysis::explain::{resolve_subject, why, Reason, Run, SkippedBy};
+use lockstep_analysis::counterfactual::{Change, verified_fixes, verified_fixes_at, with_change};
+use lockstep_analysis::explain::{Reason, Run, SkippedBy, resolve_subject, why};
 use lockstep_analysis::index::FactIndex;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{load, Program};
+use lockstep_i18n::sentence::Speaker;
+use lockstep_scenario::{Program, load};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
@@ -163,7 +163,9 @@ fn pasted_and_immediate_fixes_match_the_prediction() {
     }
     let beside = with_change(&session, &one.change, at_ms);
     session.inject_at(at_ms, commands[0].clone());
-    let pasted = format!("{scenario}at {at_ms}ms s1 receives max-message-num 32, invisible-duration 30s, await-duration 5s\n");
+    let pasted = format!(
+        "{scenario}at {at_ms}ms s1 receives max-message-num 32, invisible-duration 30s, await-duration 5s\n"
+    );
     let (pasted, _) = run_to(&pasted, 60_000);
     for mut run in [session, beside, pasted] {
         run.run_until(60_000);

@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use lockstep_analysis::counterfactual::{verified_fixes, Attempt, Change, Counterfactual, Effect};
-use lockstep_analysis::explain::{reason, waiting, why, About, Run};
+use lockstep_analysis::counterfactual::{Attempt, Change, Counterfactual, Effect, verified_fixes};
+use lockstep_analysis::explain::{About, Run, reason, waiting, why};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::Ms;
@@ -13,7 +13,7 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
 use lockstep_sim::session::Session;
 use lockstep_view::log::is_decision;
 
-use crate::analysis::helpers::{applied, line_errors, map_corpus, Scenario};
+use crate::analysis::helpers::{Scenario, applied, line_errors, map_corpus};
 
 /// Kinds of reason that must have a working fix in at least one scenario.
 const MOVABLE: &[&str] = &[

@@ -4,8 +4,8 @@ use lockstep_analysis::diagnose::SymptomKind;
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::Summary;
-use lockstep_i18n::summary::{verdict, Reporter};
 use lockstep_i18n::Locale;
+use lockstep_i18n::summary::{Reporter, verdict};
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -41,8 +41,7 @@ fn destroyed_messages_that_are_stuck_in_a_cache_are_lost() {
 
 #[test]
 fn they_are_not_lost_if_the_cache_is_processed_after_all() {
-    let text =
-        "topic t 1 queue\ngroup g reads t orderly, handles in 10s\nproducer p selects by hash\n\
+    let text = "topic t 1 queue\ngroup g reads t orderly, handles in 10s\nproducer p selects by hash\n\
         consumer c in g\nat 3s p sends A1..A8\nat 3.1s broker loses power\nat 50s broker starts\n";
     let stuck = format!("{text}run until 50s\n");
     assert_eq!(losses(&stuck), [5; 3]);

@@ -4,7 +4,7 @@
 use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::diagnose::{Cause, Finding};
 use lockstep_analysis::explain::{Reason, SkippedBy};
-use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
+use lockstep_analysis::guarantee::{Missing, Promise, verdicts};
 use lockstep_analysis::violation::RootCause;
 use lockstep_sim::monitor::guarantee::Guarantee;
 

@@ -2,13 +2,13 @@
 //! stored twice, have a reason.
 
 use lockstep_analysis::diagnose::{Above, Cause, Finding};
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
 use crate::analysis::helpers::Repairs as _;
-use crate::analysis::helpers::{find, findings, handled_at, has, left_out, played, with, LOST};
+use crate::analysis::helpers::{LOST, find, findings, handled_at, has, left_out, played, with};
 
 const OWNERS: &str = "\
 topic orders FIFO 2 queues

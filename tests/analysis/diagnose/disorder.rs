@@ -1,7 +1,7 @@
 //! The verdict, the findings and the remedies state disorder in the same terms.
 
-use lockstep_i18n::summary::verdict;
 use lockstep_i18n::Locale;
+use lockstep_i18n::summary::verdict;
 
 use super::reported_cases::{case, diagnosed};
 

@@ -9,11 +9,11 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
-use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::Repairs as _;
+use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::{
-    at, changed, find, findings, handled_at, has_cause, load_scenario, map_lessons_and_reports,
-    offered, played, reason_at, with, Scenario, REPORTS,
+    REPORTS, Scenario, at, changed, find, findings, handled_at, has_cause, load_scenario,
+    map_lessons_and_reports, offered, played, reason_at, with,
 };
 
 /// c0 sorts before c1 and is allocated the only queue while c1's listener is running.

@@ -2,7 +2,7 @@
 
 use lockstep_analysis::diagnose::Finding;
 
-use crate::analysis::helpers::{map_scenarios, word, LESSONS, REPORTS};
+use crate::analysis::helpers::{LESSONS, REPORTS, map_scenarios, word};
 
 /// Lessons that have findings, with the expected problems. All other lessons are healthy.
 const UNHEALTHY: &[(&str, &[&str])] = &[

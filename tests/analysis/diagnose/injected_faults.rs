@@ -6,8 +6,8 @@ mod faults;
 mod pairs;
 mod trace_count;
 
-use faults::{Client, Fault, Setup, FAULTS};
-use lockstep_analysis::counterfactual::{source_with_change, Change};
+use faults::{Client, FAULTS, Fault, Setup};
+use lockstep_analysis::counterfactual::{Change, source_with_change};
 use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, Held, Remedy, SymptomKind};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::Fact;
 
 use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
-    at, find, findings, handled_at, has, offered, played, with, STARVED,
+    STARVED, at, find, findings, handled_at, has, offered, played, with,
 };
 
 /// Two messages arrive per second and one is handled.

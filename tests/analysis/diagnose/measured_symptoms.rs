@@ -4,8 +4,8 @@ use lockstep_analysis::counterfactual::source_with_change;
 use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, SymptomKind};
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{load, play};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
@@ -457,8 +457,7 @@ run until 5m
 
 #[test]
 fn a_repeat_that_an_idempotent_listener_ignores_is_no_duplicate() {
-    let text =
-        "topic orders FIFO 1 queue\ngroup billing reads orders concurrent, handles in 100ms\n\
+    let text = "topic orders FIFO 1 queue\ngroup billing reads orders concurrent, handles in 100ms\n\
                 producer p1 selects by hash\nconsumer c1 in billing\nat 3s p1 sends A1\n\
                 at 4s c1 crashes\nat 5s c2 joins billing\n";
     let is_duplicated = |text: &str| {

@@ -3,8 +3,8 @@
 use lockstep_analysis::counterfactual::source_with_change;
 use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::diagnose::RemedyKind::{self, *};
-use lockstep_i18n::summary::Reporter;
 use lockstep_i18n::Locale;
+use lockstep_i18n::summary::Reporter;
 use lockstep_scenario::{load, play};
 
 use super::answers::answer;

@@ -5,7 +5,7 @@ use lockstep_analysis::violation::RootCause;
 use lockstep_sim::protocol::fact::Fact;
 
 use crate::analysis::helpers::Repairs as _;
-use crate::analysis::helpers::{find, findings, handled_at, has, with, LOST};
+use crate::analysis::helpers::{LOST, find, findings, handled_at, has, with};
 
 /// c1 hangs and reads its delivery long after the invisible time has expired.
 const READ_LATE: &str = "\

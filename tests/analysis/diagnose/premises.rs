@@ -2,8 +2,8 @@
 
 use lockstep_analysis::diagnose::{Diagnosis, Finding, RemedyKind, RunOrder};
 use lockstep_analysis::index::FactIndex;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{load, play};
 
 use super::incidents::incident;

@@ -2,7 +2,7 @@
 //! reported as the cause.
 
 use lockstep_analysis::diagnose::Cause;
-use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
+use lockstep_analysis::guarantee::{Missing, Promise, verdicts};
 use lockstep_analysis::violation::RootCause;
 use lockstep_sim::monitor::guarantee::Guarantee;
 

@@ -4,8 +4,8 @@ use lockstep_analysis::counterfactual::source_with_change;
 use lockstep_analysis::diagnose::SymptomKind;
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::Summary;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{load, play};
 
 use super::reported_cases::{case, diagnosed};

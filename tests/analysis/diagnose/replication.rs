@@ -1,8 +1,8 @@
 //! Causes in the replication between a master and its slaves, and their remedies.
 
 use lockstep_analysis::diagnose::Finding;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{load, play};
 
 use super::measured_symptoms::{findings, fixed_sources};

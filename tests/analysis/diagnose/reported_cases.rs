@@ -3,8 +3,8 @@
 use lockstep_analysis::diagnose::RemedyKind::{self, *};
 use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, SymptomKind};
 use lockstep_analysis::index::FactIndex;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{load, play};
 
 use crate::analysis::helpers::scenario;
@@ -159,7 +159,9 @@ fn slow_transaction_that_is_delivered_is_not_reported_as_lost() {
 
 #[test]
 fn commit_after_a_rollback_is_reported() {
-    let text = format!("{ONE_QUEUE}at 5s p sends A1 in a transaction that commits after 40s, checks answered rollback\nrun until 1m\n");
+    let text = format!(
+        "{ONE_QUEUE}at 5s p sends A1 in a transaction that commits after 40s, checks answered rollback\nrun until 1m\n"
+    );
     let (diagnosis, _) = diagnosed(&text);
     assert_eq!(codes(&diagnosis), ["committed-after-rollback"]);
     assert_eq!(kinds(&diagnosis.findings[0]), [TransactionTimeout]);
@@ -168,7 +170,9 @@ fn commit_after_a_rollback_is_reported() {
 #[test]
 fn repeats_behind_a_held_offset_are_the_long_calls() {
     for how in ["stops", "crashes"] {
-        let text = format!("series A without message-group\n{ONE_QUEUE}at 0s A1 takes 1h once\nat 5s p sends A1 A2\nat 2m c {how}\nat 125s consumer d in g\nrun until 3m\n");
+        let text = format!(
+            "series A without message-group\n{ONE_QUEUE}at 0s A1 takes 1h once\nat 5s p sends A1 A2\nat 2m c {how}\nat 125s consumer d in g\nrun until 3m\n"
+        );
         let (diagnosis, report) = diagnosed(&text);
         let repeated =
             diagnosis.findings.iter().find(|finding| total(finding, SymptomKind::Duplicated) > 0);
@@ -311,7 +315,9 @@ fn outcomes_of_older_releases_have_their_own_cause_and_a_fix() {
 
 #[test]
 fn power_loss_is_fixed_by_a_synchronous_flush_that_is_measured() {
-    let text = format!("{ONE_QUEUE}at 0 c stops\nat 3s p sends A1\nat 4s broker loses power\nat 6s broker starts\n");
+    let text = format!(
+        "{ONE_QUEUE}at 0 c stops\nat 3s p sends A1\nat 4s broker loses power\nat 6s broker starts\n"
+    );
     let (diagnosis, report) = diagnosed(&text);
     let remedy = diagnosis
         .findings

@@ -2,7 +2,7 @@
 
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{Cause, Finding};
-use lockstep_analysis::explain::{reason, Reason, Run};
+use lockstep_analysis::explain::{Reason, Run, reason};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::load;
 use lockstep_sim::base::ids::MsgId;

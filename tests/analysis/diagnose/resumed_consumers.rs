@@ -9,8 +9,8 @@ use lockstep_analysis::violation::violation_report;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::reported_cases::{case, diagnosed};
-use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::Repairs as _;
+use crate::analysis::helpers::has_two_owners;
 use crate::analysis::helpers::{find, findings, played, with};
 
 const BACK: &str = "\

@@ -69,7 +69,9 @@ fn an_outage_gets_no_lower_limit() {
 
 #[test]
 fn a_limit_that_an_outage_exhausts_is_raised_to_that_of_the_lesson() {
-    assert!(scenario("www/lessons/core-09-dead-letters.scn").contains("setMaxReconsumeTimes(600);"));
+    assert!(
+        scenario("www/lessons/core-09-dead-letters.scn").contains("setMaxReconsumeTimes(600);")
+    );
 
     let (diagnosis, report) = diagnosed(&case("limit-of-ten"));
     assert_eq!(diagnosis.plan.steps[0].value, 600, "{report}");

@@ -4,9 +4,9 @@
 
 use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding, Held};
 use lockstep_analysis::index::FactIndex;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{load, play, Program};
+use lockstep_i18n::sentence::Speaker;
+use lockstep_scenario::{Program, load, play};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 
@@ -285,9 +285,10 @@ fn past_stalls_are_diagnosed_with_a_working_fix() {
         }
         for finding in &findings {
             if let Cause::Held { waited_ms, .. } | Cause::Hung { waited_ms, .. } = finding.cause
-                && !(*least_ms..=140_000).contains(&waited_ms) {
-                    faults.push(format!("{lines}: waited {waited_ms}"));
-                }
+                && !(*least_ms..=140_000).contains(&waited_ms)
+            {
+                faults.push(format!("{lines}: waited {waited_ms}"));
+            }
             let mut facts = finding.evidence.iter().map(|i| session.facts().get(*i as usize));
             if finding.evidence.len() < 2
                 || facts.any(|f| f.is_none())

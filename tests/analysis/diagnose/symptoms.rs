@@ -1,11 +1,11 @@
 //! The symptoms of the troubleshooting checklist and the public reports are traced to their causes.
 
 use lockstep_analysis::diagnose::Symptom;
-use lockstep_scenario::{check, play, Evidence, State};
+use lockstep_scenario::{Evidence, State, check, play};
 
 use crate::analysis::helpers::Repairs as _;
 use crate::analysis::helpers::{
-    found, load_scenarios, map_scenarios, word, Scenario, REPORTS, SYMPTOMS,
+    REPORTS, SYMPTOMS, Scenario, found, load_scenarios, map_scenarios, word,
 };
 
 #[test]

@@ -1,9 +1,9 @@
 //! The verdicts of a summary, a diagnosis and a sweep agree with each other.
 
 use lockstep_analysis::sweep::{Sweep, Trial};
+use lockstep_i18n::Locale;
 use lockstep_i18n::summary::verdict;
 use lockstep_i18n::sweep::SweepReport;
-use lockstep_i18n::Locale;
 use lockstep_scenario::Parameter;
 
 use super::reported_cases::{case, diagnosed};
@@ -54,8 +54,7 @@ fn a_backlog_that_drains_after_an_outage_does_not_decide_a_sweep() {
 
 #[test]
 fn a_diagnosis_mentions_the_brief_overload_that_fails_a_sweep() {
-    let text =
-        "topic t 1 queue\ngroup g reads t orderly, handles in 110ms\nproducer p selects by hash\n\
+    let text = "topic t 1 queue\ngroup g reads t orderly, handles in 110ms\nproducer p selects by hash\n\
                 consumer c in g\nat 3s p sends A1..A150, every 100ms\nrun until 1m\n";
     assert!(swept(text, Parameter::Queues, "1").0[0].falls_behind());
     assert!(diagnosed(text).1.contains("g would fall behind"));
@@ -77,8 +76,7 @@ fn a_diagnosis_mentions_the_stall_of_the_verdict() {
 
 #[test]
 fn an_offset_that_stands_while_messages_are_processed_is_no_stalled_queue() {
-    let text =
-        "topic t 1 queue\ngroup g reads t orderly, autocommit off\nproducer p selects by hash\n\
+    let text = "topic t 1 queue\ngroup g reads t orderly, autocommit off\nproducer p selects by hash\n\
                 consumer c in g\nat 3s p sends A1\nat 30s p sends A2\nrun until 2m\n";
     let sentence = verdict(&diagnosed(text).0.summary, Locale::En);
     assert!(sentence.contains("a consumer offset did not advance for"), "{sentence}");

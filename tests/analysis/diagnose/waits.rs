@@ -2,8 +2,8 @@
 
 use lockstep_analysis::diagnose::{Diagnosis, RemedyKind, RootFactor, WaitKind};
 use lockstep_analysis::sweep::{Bottleneck, Throughput};
-use lockstep_i18n::summary::verdict;
 use lockstep_i18n::Locale;
+use lockstep_i18n::summary::verdict;
 use lockstep_scenario::Parameter;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
@@ -49,9 +49,11 @@ fn the_parts_add_up_to_the_waiting_and_the_largest_is_the_incident() {
             ("at 20s c hangs\nat 60s c resumes", WaitKind::NoOwner),
             (&partition, WaitKind::Unavailable),
         ] {
-            let text = format!("model 5.5\nseed {seed}\ntopic t FIFO 4 queues\ngroup g reads t {order}, handles in 20ms\n\
+            let text = format!(
+                "model 5.5\nseed {seed}\ntopic t FIFO 4 queues\ngroup g reads t {order}, handles in 20ms\n\
                  producer p\nconsumer c in g {client}\n\
-                 at 5s p sends 300 messages over 50 groups, 5 a second\n{incident}\nrun until 6m\n");
+                 at 5s p sends 300 messages over 50 groups, 5 a second\n{incident}\nrun until 6m\n"
+            );
             let waits = without_fixes(&text).backlogs[0].waits;
             let total_ms: Ms = WaitKind::ALL.iter().map(|kind| waits.part_ms(*kind)).sum();
             assert_eq!(total_ms, waited_ms(&text), "{text}");

@@ -1,14 +1,14 @@
 //! Head-of-line blocking: the message that blocks a queue, the reason, and the fixes.
 
-use lockstep_analysis::counterfactual::{verified_fixes, Change, Effect};
+use lockstep_analysis::counterfactual::{Change, Effect, verified_fixes};
 use lockstep_analysis::explain::{Bound, Collateral, Doing, Headline, LockState, Reason, Rule};
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
-use crate::analysis::helpers::{at, explain, now, offered, reason_at, reason_of, run_to, POISON};
+use crate::analysis::helpers::{POISON, at, explain, now, offered, reason_at, reason_of, run_to};
 
 #[test]
 fn poison_message_reports_causes_collateral_and_fixes() {

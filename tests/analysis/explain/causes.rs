@@ -1,7 +1,7 @@
 //! Cause chains contain only relevant facts: those of the same consumer group, and only partitions
 //! and stops of the nodes involved.
 
-use lockstep_analysis::explain::{why, About, Reason, Run, SkippedBy};
+use lockstep_analysis::explain::{About, Reason, Run, SkippedBy, why};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
 use crate::analysis::helpers::{
-    at, at_in, commands, fifo, has_cause, map_lessons_and_reports, reason_at, Scenario,
+    Scenario, at, at_in, commands, fifo, has_cause, map_lessons_and_reports, reason_at,
 };
 
 #[test]

@@ -1,8 +1,8 @@
 //! Times in explanations are simulation times, even when the broker's clock has been changed.
 
 use lockstep_analysis::explain::{Explanation, Headline, LockState, Run};
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;

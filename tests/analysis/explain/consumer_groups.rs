@@ -2,14 +2,14 @@
 
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::explain::{
-    resolve_subject, why, About, GroupState, Headline, QueueState, Reason, ResolveError, Rule, Run,
-    SkippedBy, WorkState,
+    About, GroupState, Headline, QueueState, Reason, ResolveError, Rule, Run, SkippedBy, WorkState,
+    resolve_subject, why,
 };
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
-use crate::analysis::helpers::{explain, reason_of, run_to, POISON};
+use crate::analysis::helpers::{POISON, explain, reason_of, run_to};
 
 #[test]
 fn ordered_pop_group_is_blocked_by_an_unacknowledged_message() {

@@ -4,7 +4,7 @@ use lockstep_analysis::explain::{Headline, Reason, WorkState};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
-use crate::analysis::helpers::{at, commands, has_cause, scenario, ALL_LEAVE};
+use crate::analysis::helpers::{ALL_LEAVE, at, commands, has_cause, scenario};
 
 #[test]
 fn consumer_without_a_queue_reports_why() {

@@ -3,7 +3,7 @@
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{Cause, Diagnosis, Held};
 use lockstep_analysis::explain::{
-    resolve_subject, Bound, Headline, LevelState, Reason, ResolveError, Rule, Run,
+    Bound, Headline, LevelState, Reason, ResolveError, Rule, Run, resolve_subject,
 };
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::mem::Discriminant;
 
 use lockstep_analysis::explain::{
-    lies_at, lies_in, reason, waiting, why, About, Headline, QueueState, Reason, Run,
+    About, Headline, QueueState, Reason, Run, lies_at, lies_in, reason, waiting, why,
 };
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
@@ -15,7 +15,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 
-use crate::analysis::helpers::{map_corpus, Scenario, Touched, Watcher};
+use crate::analysis::helpers::{Scenario, Touched, Watcher, map_corpus};
 
 /// Maximum duration of a transient reason; `None` if it may last indefinitely.
 fn longest_ms(reason: &Reason) -> Option<Ms> {

@@ -7,11 +7,11 @@
 use std::collections::BTreeSet;
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_analysis::explain::{waiting, why, About, Explanation, Reason, Refusing, Rule, Run};
+use lockstep_analysis::explain::{About, Explanation, Reason, Refusing, Rule, Run, waiting, why};
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::print_command;
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, SeriesId, TopicId};
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -22,8 +22,8 @@ use lockstep_sim::session::Session;
 use lockstep_view::log::is_decision;
 
 use crate::analysis::helpers::{
-    exhaustive, fault, map_lessons_and_reports, map_scenarios, played, Scenario, LESSONS, REPORTS,
-    SYMPTOMS,
+    LESSONS, REPORTS, SYMPTOMS, Scenario, exhaustive, fault, map_lessons_and_reports,
+    map_scenarios, played,
 };
 
 /// Maximum number of sampled events per run.

@@ -1,8 +1,8 @@
 //! An explanation states only what the facts of the run support, and what its reason leaves out.
 
-use lockstep_analysis::explain::{resolve_subject, why, Reason, Rule, Run};
-use lockstep_i18n::sentence::Speaker;
+use lockstep_analysis::explain::{Reason, Rule, Run, resolve_subject, why};
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 
@@ -158,8 +158,7 @@ fn fixes_use_only_settings_of_the_modelled_release() {
         at 2s A1 fails always\nat 3s p1 sends A1 B1\nrun until 20s";
     assert_states(&page(poison, 10_000, "B1"), &["Suggested fixes"], &["blocking message-group"]);
 
-    let vanished =
-        "topic t 2 queues\ngroup g reads t concurrent\nproducer p selects by round-robin\n\
+    let vanished = "topic t 2 queues\ngroup g reads t concurrent\nproducer p selects by round-robin\n\
         consumer c1 in g\nconsumer c2 in g\nseries A without message-group\n\
         at 30s c2 vanishes\nat 31s p sends A1\nrun until 5m";
     let old = format!("model 4.9\n{vanished}");

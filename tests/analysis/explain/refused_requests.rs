@@ -1,7 +1,7 @@
 //! Requests that are refused repeatedly, acknowledgements undone by a reset, and messages about to
 //! be skipped. None of them is reported as imminent or as consumed.
 
-use lockstep_analysis::counterfactual::{verified_fixes, Change};
+use lockstep_analysis::counterfactual::{Change, verified_fixes};
 use lockstep_analysis::explain::{Amount, Reason, Refusing, Rule};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;

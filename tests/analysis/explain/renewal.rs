@@ -1,8 +1,8 @@
 //! Explanations on releases whose proxy does not renew the invisible time, and on those that do.
 
 use lockstep_analysis::explain::{Reason, Run};
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 
 use crate::analysis::helpers::{explain, reason_at, run_to, scenario};
 

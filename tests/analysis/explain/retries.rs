@@ -1,8 +1,8 @@
 //! Messages that wait for another attempt: POP retry copies, send-backs and rollbacks.
 
 use lockstep_analysis::explain::Reason;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;

@@ -4,7 +4,7 @@ use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::guarantee::of_check;
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::violation::{explain, violation_report, RootCause};
+use lockstep_analysis::violation::{RootCause, explain, violation_report};
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 
 use crate::analysis::helpers::played;

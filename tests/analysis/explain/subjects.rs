@@ -1,12 +1,12 @@
 //! Resolving the subject of an explanation from its name.
 
 use lockstep_analysis::explain::{
-    resolve_later_subject, resolve_subject, About, Headline, Reason, ResolveError, Run,
+    About, Headline, Reason, ResolveError, Run, resolve_later_subject, resolve_subject,
 };
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::session::Session;
 
-use crate::analysis::helpers::{at, played, reason_at, run_to, ALL_LEAVE, HANGS, POISON};
+use crate::analysis::helpers::{ALL_LEAVE, HANGS, POISON, at, played, reason_at, run_to};
 
 #[test]
 fn a_suggested_message_group_resolves_by_its_name_alone() {

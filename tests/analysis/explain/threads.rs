@@ -5,7 +5,7 @@ use lockstep_sim::nodes::consumer::classic::Thread;
 use lockstep_sim::protocol::fact::Fact;
 
 use crate::analysis::helpers::{
-    at, explain, has_cause, reason_of, run_to, scenario, HANGS, STARVED,
+    HANGS, STARVED, at, explain, has_cause, reason_of, run_to, scenario,
 };
 
 #[test]

@@ -7,12 +7,12 @@ use lockstep_analysis::explain::Run;
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::violation::{explain, violation_report};
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::play;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
-use crate::analysis::helpers::{map_corpus, map_lessons_and_reports, Scenario};
+use crate::analysis::helpers::{Scenario, map_corpus, map_lessons_and_reports};
 
 /// First violation of each scenario that has one: the earlier message (none for two owners), the
 /// later message, the root cause variant and the kind of its fact. Each row was compared with its

@@ -2,7 +2,7 @@
 
 use lockstep_analysis::explore::{Causes, DistinctCause, FaultKind, Goal, Options, Search};
 
-use super::fixture::{assert_passes_check, ORDERLY};
+use super::fixture::{ORDERLY, assert_passes_check};
 use crate::analysis::helpers::word;
 
 fn causes(source: &str, options: Options, runs: u32) -> Causes {

@@ -2,7 +2,7 @@
 
 use lockstep_analysis::explore::{FaultKind, Goal};
 
-use super::fixture::{assert_passes_check, explore, options, ORDERLY};
+use super::fixture::{ORDERLY, assert_passes_check, explore, options};
 
 /// Returns the expectation for the violation of a one-queue scenario without added faults.
 fn own_violation(goal: Goal, settings: &str, actions: &str) -> Option<String> {

@@ -1,7 +1,7 @@
 //! Lessons and reports whose violation the search finds again once their faults are removed.
 
 use lockstep_analysis::explore::{Goal, Options};
-use lockstep_scenario::{parse, Statement};
+use lockstep_scenario::{Statement, parse};
 
 use super::fixture::{assert_minimal, assert_passes_check, explore, without};
 

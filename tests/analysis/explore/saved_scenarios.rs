@@ -3,7 +3,7 @@
 use lockstep_analysis::explore::{FaultKind, Goal, Options, Search};
 use lockstep_scenario::{load, play};
 
-use super::fixture::{assert_passes_check, explore, options, ORDERLY};
+use super::fixture::{ORDERLY, assert_passes_check, explore, options};
 use crate::support;
 
 #[test]

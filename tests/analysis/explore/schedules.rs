@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::explore::{FaultKind, Goal, Options, Search};
 
-use super::fixture::{assert_minimal, assert_passes_check, explore, options, ORDERLY};
+use super::fixture::{ORDERLY, assert_minimal, assert_passes_check, explore, options};
 
 fn all_goals() -> Options {
     Options::default().with_goals(&Goal::ALL)

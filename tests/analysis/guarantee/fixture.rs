@@ -1,11 +1,11 @@
 //! Scenarios and helpers used by several test files in this folder.
 
-use lockstep_analysis::guarantee::{verdicts, Verdict};
+use lockstep_analysis::guarantee::{Verdict, verdicts};
 use lockstep_scenario::{load, play};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 
-use crate::analysis::helpers::{load_scenario, REPORTS};
+use crate::analysis::helpers::{REPORTS, load_scenario};
 
 pub(super) fn played(name: &str) -> Session {
     play(&load_scenario(REPORTS, name).program)

@@ -1,14 +1,14 @@
 //! Guarantee verdicts: violations, duplicates and stalls. Order is checked within a topic, and the
 //! verdict at a past event equals the one that was given at that event.
 
-use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
+use lockstep_analysis::guarantee::{Missing, Promise, verdicts};
 use lockstep_scenario::play;
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 
 use super::fixture::{of, played, written};
-use crate::analysis::helpers::{load_scenario, load_scenarios, Scenario, LESSONS, REPORTS};
+use crate::analysis::helpers::{LESSONS, REPORTS, Scenario, load_scenario, load_scenarios};
 
 #[test]
 fn message_group_has_no_order_across_topics() {

@@ -3,8 +3,8 @@
 use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use crate::analysis::helpers::played;

@@ -5,14 +5,14 @@
 
 use std::cell::OnceCell;
 use std::collections::HashMap;
-use std::panic::{catch_unwind, AssertUnwindSafe};
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
-use std::sync::mpsc::{channel, Sender};
+use std::sync::mpsc::{Sender, channel};
 use std::sync::{Arc, LazyLock};
 
 use lockstep_analysis::diagnose::{Diagnosis, Finding};
 use lockstep_analysis::index::FactIndex;
-use lockstep_scenario::{play, Program};
+use lockstep_scenario::{Program, play};
 use lockstep_sim::session::Session;
 
 use crate::support;

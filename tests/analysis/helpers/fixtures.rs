@@ -2,7 +2,7 @@
 
 use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding};
 use lockstep_analysis::index::FactIndex;
-use lockstep_scenario::{play, Program};
+use lockstep_scenario::{Program, play};
 use lockstep_sim::session::Session;
 
 use crate::analysis::helpers::findings;

@@ -1,11 +1,11 @@
 //! Shortcuts that play a scenario text and query its explanations and findings.
 
 use lockstep_analysis::counterfactual::{
-    verified_fixes, verified_fixes_at, Change, Counterfactual,
+    Change, Counterfactual, verified_fixes, verified_fixes_at,
 };
 use lockstep_analysis::diagnose::SymptomKind;
 use lockstep_analysis::diagnose::{Cause, Diagnosis, Finding};
-use lockstep_analysis::explain::{resolve_subject, why, Explanation, Reason, Run};
+use lockstep_analysis::explain::{Explanation, Reason, Run, resolve_subject, why};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::Ms;

@@ -1,8 +1,8 @@
 //! Checks on formatted sentences and fixes.
 
 use lockstep_analysis::counterfactual::Change;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::parse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;

@@ -4,11 +4,11 @@
 use std::collections::BTreeMap;
 
 use fastrand::Rng;
-use lockstep_analysis::guarantee::{verdicts as guarantees, Promise};
+use lockstep_analysis::guarantee::{Promise, verdicts as guarantees};
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::order::{cross_limit, Harm, Limit, OrderVerdict, WeakLinks};
+use lockstep_analysis::order::{Harm, Limit, OrderVerdict, WeakLinks, cross_limit};
 use lockstep_analysis::summary::{Figures, Summary};
-use lockstep_scenario::{evaluate, load, play, warnings, Evidence, State};
+use lockstep_scenario::{Evidence, State, evaluate, load, play, warnings};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 

@@ -1,9 +1,9 @@
 //! The designs in `tests/data/order`. Each keeps its order in its own run.
 
-use lockstep_analysis::guarantee::{verdicts as guarantees, Promise};
+use lockstep_analysis::guarantee::{Promise, verdicts as guarantees};
 use lockstep_analysis::order::{FlawKind, OrderCheck, OrderVerdict, Unchecked};
-use lockstep_i18n::order::OrderWords;
 use lockstep_i18n::Locale;
+use lockstep_i18n::order::OrderWords;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::processed::Processed;
 

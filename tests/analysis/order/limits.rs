@@ -1,9 +1,9 @@
 //! The limits of a guarantee: designs that are too near one, runs that have crossed one, and the
 //! scenarios that play them.
 
-use lockstep_analysis::order::{cross_limit, FlawKind, Harm, Limit, OrderVerdict};
-use lockstep_i18n::order::OrderWords;
+use lockstep_analysis::order::{FlawKind, Harm, Limit, OrderVerdict, cross_limit};
 use lockstep_i18n::Locale;
+use lockstep_i18n::order::OrderWords;
 
 use super::{run, verdicts};
 use crate::support::texts;

@@ -10,7 +10,7 @@ mod limits;
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::order::{Counterexample, GroupOrder};
 use lockstep_analysis::summary::Summary;
-use lockstep_scenario::{evaluate, load, play, Evidence, State};
+use lockstep_scenario::{Evidence, State, evaluate, load, play};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 

@@ -8,12 +8,12 @@ use lockstep_sim::protocol::command::{
 };
 use lockstep_sim::protocol::fact::{Decision, Fact, StoredKind};
 
+use crate::suite::Form;
 use crate::suite::drivers::offset::store;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::fixture::{Fixture, TOPIC};
 use crate::suite::support::version::release_of;
-use crate::suite::Form;
 
 /// Forms that need the whole store; they are tried first.
 pub(crate) const FORMS: &[Form] = &[

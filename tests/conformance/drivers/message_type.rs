@@ -3,20 +3,20 @@
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::{Model, Version};
 use lockstep_sim::nodes::proxy::validate::{
-    check_message_group, check_type, type_conflict_text, type_name, TYPE_CONFLICT_REMOTING_CODE,
+    TYPE_CONFLICT_REMOTING_CODE, check_message_group, check_type, type_conflict_text, type_name,
 };
 use lockstep_sim::protocol::command::{Command, Selector, Subscription};
 use lockstep_sim::protocol::fact::{SendFailure, TypeCheck};
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::pop_packet::{GrpcCode, SendRefusal};
-use lockstep_sim::rules::message_type::{message_type, Properties, TopicType};
+use lockstep_sim::rules::message_type::{Properties, TopicType, message_type};
 use serde_json::Value;
 
+use crate::suite::Form;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::pop_fixture::TOPIC;
-use crate::suite::support::sender::{Sender, PRODUCER, PROXY};
-use crate::suite::Form;
+use crate::suite::support::sender::{PRODUCER, PROXY, Sender};
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::suite::support::case::{Case, Trouble, PROSE};
+use crate::suite::support::case::{Case, PROSE, Trouble};
 
 /// One computed value.
 #[derive(Clone, Debug)]

@@ -139,11 +139,7 @@ impl Case {
 
     /// A given integer, or the default.
     pub(crate) fn int_or(&self, key: &str, otherwise: i64) -> Result<i64, Trouble> {
-        if self.has(key) {
-            self.int(key)
-        } else {
-            Ok(otherwise)
-        }
+        if self.has(key) { self.int(key) } else { Ok(otherwise) }
     }
 
     /// A given boolean, or the default.

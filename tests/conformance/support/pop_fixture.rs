@@ -153,9 +153,9 @@ impl PopRun {
                 Event::Arrival { to: Party::Proxy(_), packet: Packet::Pop(packet), .. },
             )) = self.world.shared.agenda.peek()
                 && let Some((token, _)) = packet.answered().filter(|(token, _)| *token > 1_000_000)
-                {
-                    self.answers.push((token, packet.clone()));
-                }
+            {
+                self.answers.push((token, packet.clone()));
+            }
             self.world.step(&self.journal);
             let now_ms = self.world.now_ms();
             self.facts.extend(self.world.facts().iter().map(|fact| (now_ms, *fact)));

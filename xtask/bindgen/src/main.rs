@@ -8,8 +8,7 @@ use std::process::ExitCode;
 use lexopt::prelude::*;
 use wasm_bindgen_cli_support::Bindgen;
 
-const ADVICE: &str =
-    "This is Lockstep's reduced wasm-bindgen, with only the options that trunk uses. \
+const ADVICE: &str = "This is Lockstep's reduced wasm-bindgen, with only the options that trunk uses. \
     `cargo install wasm-bindgen-cli` installs the complete one.";
 
 fn main() -> ExitCode {

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::process::Process;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// Number of alternating measurements; the best of each side counts.
 const ROUNDS: u32 = 6;

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use super::scaling::{growth, measure, MAX_GROWTH, REPEATS};
+use super::scaling::{MAX_GROWTH, REPEATS, growth, measure};
 use crate::{Error, Result};
 
 /// A quantity that is multiplied by ten.

@@ -11,7 +11,7 @@ pub(crate) use scaling::scaling;
 use crate::build::Profile;
 use crate::process::Process;
 use crate::toolchain::WasmToolchain;
-use crate::{browser, build, paths, setup, static_server, Error, Result};
+use crate::{Error, Result, browser, build, paths, setup, static_server};
 
 /// Runs the benchmarks sequentially, so that they do not compete for the CPU.
 pub(crate) fn bench() -> Result {

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use super::scaling::{cell, growth, measure, MAX_GROWTH, REPEATS};
+use super::scaling::{MAX_GROWTH, REPEATS, cell, growth, measure};
 use crate::Result;
 
 /// Numbers of files.
@@ -50,14 +50,22 @@ fn write_project(root: &Path, files: u32) -> Result {
                 format!("package shop.m{module};\n{head}\nclass {name} {{\n{body}\n{filler}}}\n");
             fs::write(dir.join(format!("{name}.java")), text)
         };
-        let annotation = format!("@RocketMQMessageListener(topic = \"orders{module}\", consumerGroup = \"billing{module}\", consumeMode = ConsumeMode.ORDERLY)");
+        let annotation = format!(
+            "@RocketMQMessageListener(topic = \"orders{module}\", consumerGroup = \"billing{module}\", consumeMode = ConsumeMode.ORDERLY)"
+        );
         let service = |index: u32| format!("M{module}Service{index}");
         write(
             "Listener",
             &annotation,
             &format!("{} next; void onMessage(String body) {{ next.apply(body); }}", service(2)),
         )?;
-        write("Sender", "", &format!("RocketMQTemplate mq; void send(String id) {{ mq.syncSendOrderly(\"orders{module}\", id, id); }}"))?;
+        write(
+            "Sender",
+            "",
+            &format!(
+                "RocketMQTemplate mq; void send(String id) {{ mq.syncSendOrderly(\"orders{module}\", id, id); }}"
+            ),
+        )?;
         for index in 2..FILES_PER_MODULE {
             let body = format!(
                 "{} next; void apply(String body) {{ next.apply(body); }}",

@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use wait4::Wait4 as _;
 
 use crate::process::Process;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// Numbers of messages.
 const SIZES: [u32; 2] = [10_000, 100_000];

@@ -7,7 +7,7 @@ use std::process::ExitCode;
 
 use super::java::{self, Driver};
 use super::{entries, example, options};
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 const HEADER: &str = "\
 # Written by `cargo xtask real-broker --code`; do not edit.

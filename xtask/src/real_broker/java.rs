@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use super::entries;
 use super::spring::Library;
 use crate::process::Process;
-use crate::{maven, paths, Error, Result};
+use crate::{Error, Result, maven, paths};
 
 /// The network namespace has only loopback: some RocketMQ ports listen on every interface, whatever
 /// the configuration says. The PID namespace ends every server together with the driver.

@@ -15,7 +15,7 @@ use std::process::ExitCode;
 pub(crate) use options::Options;
 
 use crate::process::Process;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// Records on each release in turn. Fails if a scenario was refused or could not be recorded.
 pub(crate) fn record(options: &Options) -> Result<ExitCode> {

@@ -37,7 +37,7 @@ impl Options {
                 _ if arg.starts_with('-') => {
                     return Err(Error(format!(
                         "unknown option `{arg}`; see `cargo xtask help real-broker`"
-                    )))
+                    )));
                 }
                 _ => options.files.push(arg.into()),
             }

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{self, Path, PathBuf};
 
 use super::java::{self, Driver};
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// The release of the name server, without which the newer clients do not start.
 const NAME_SERVER: &str = "4.9.7";

@@ -5,9 +5,9 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::Path;
 
-use super::{archive, conda, install_step, report_ready, DOWNLOAD_TIMEOUT};
+use super::{DOWNLOAD_TIMEOUT, archive, conda, install_step, report_ready};
 use crate::process::{self, Process};
-use crate::{paths, versions, Error, Result};
+use crate::{Error, Result, paths, versions};
 
 /// The package that builds wasm-bindgen and its test runner where there are no prebuilt ones.
 pub(crate) const BINDGEN_PACKAGE: &str = "xtask/bindgen";

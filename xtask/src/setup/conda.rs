@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use super::DOWNLOAD_TIMEOUT;
 use crate::process::Process;
-use crate::{paths, Result};
+use crate::{Result, paths};
 
 /// The installed clients, fastest first.
 pub(super) fn clients() -> Result<Vec<&'static str>> {

@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 use crate::build::Profile;
 use crate::process::{format_duration, shell_quote};
 use crate::toolchain::WasmToolchain;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 pub(crate) use cargo_tools::BINDGEN_PACKAGE;
 use permission::Permission;
 pub(crate) use system::node as check_node;

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use super::{install_step, report_ready};
 use crate::process::Process;
-use crate::{paths, Result};
+use crate::{Result, paths};
 
 /// Marker file written after a successful installation.
 const COMPLETE: &str = "complete";

@@ -3,8 +3,8 @@
 use std::env;
 use std::io::{self, IsTerminal, Write};
 
-use crate::process::Process;
 use crate::Result;
+use crate::process::Process;
 
 /// The flag of `cargo xtask setup` that grants permission.
 pub(crate) const FLAG: &str = "--install-system-packages";

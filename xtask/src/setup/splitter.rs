@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use super::{cargo_tools, install_step, report_ready};
 use crate::versions::WASM_SPLIT;
-use crate::{paths, Result};
+use crate::{Result, paths};
 
 const PACKAGE: &str = "wasm_split_cli_support";
 

@@ -5,7 +5,7 @@ use std::io::{self, IsTerminal};
 use super::permission::{self, Permission};
 use super::{install_step, report_ready};
 use crate::process::Process;
-use crate::{browser, paths, versions, Error, Result};
+use crate::{Error, Result, browser, paths, versions};
 
 /// The fonts that the reference screenshots use for Chinese text.
 const FONT_PACKAGE: &str = "fonts-noto-cjk";

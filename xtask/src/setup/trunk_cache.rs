@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::{paths, versions, Result};
+use crate::{Result, paths, versions};
 
 /// Copies the installed program. Only on Linux; on other systems trunk downloads what it lacks.
 pub(super) fn add_wasm_bindgen() -> Result {

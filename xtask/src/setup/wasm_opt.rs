@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use super::{conda, install_step, report_ready};
 use crate::process::Process;
 use crate::versions::WASM_OPT_NATIVE_MIN;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 const PACKAGE: &str = "binaryen";
 const PROGRAM: &str = "wasm-opt";

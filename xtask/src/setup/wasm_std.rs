@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use super::permission::{self, Permission};
 use super::{install_step, report_ready, system};
-use crate::process::{shell_quote, Process};
+use crate::process::{Process, shell_quote};
 use crate::toolchain::{
-    debian_version, WasmToolchain, DEBIAN, DEBIAN_LIBRARIES, TARGET, VERSION_STAMP,
+    DEBIAN, DEBIAN_LIBRARIES, TARGET, VERSION_STAMP, WasmToolchain, debian_version,
 };
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// Timeout for a whole rustup command.
 const RUSTUP_TIMEOUT: Duration = Duration::from_secs(300);

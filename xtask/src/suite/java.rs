@@ -6,7 +6,7 @@ use std::path::Path;
 use super::counts::{Counts, Runner};
 use crate::labs::Lab;
 use crate::process::Process;
-use crate::{maven, paths, setup, Error, Result};
+use crate::{Error, Result, maven, paths, setup};
 
 /// A slow native test writes the Code pane's files to `ARTIFACT/VERSION` in this folder.
 const GENERATED: &str = "target/java/generated";

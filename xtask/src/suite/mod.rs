@@ -11,7 +11,7 @@ use std::process::ExitCode;
 use crate::build::{self, Profile};
 use crate::setup::permission::Permission;
 use crate::toolchain::WasmToolchain;
-use crate::{setup, Error, Result};
+use crate::{Error, Result, setup};
 use counts::Counts;
 use report::Report;
 pub(crate) use scope::Scope;

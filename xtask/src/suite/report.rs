@@ -5,8 +5,8 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use super::counts::Counts;
-use crate::process::format_duration;
 use crate::Result;
+use crate::process::format_duration;
 
 /// Results of the steps run so far.
 #[derive(Default)]

@@ -2,12 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use super::counts::{Counts, Runner};
 use super::Scope;
+use super::counts::{Counts, Runner};
 use crate::build::Profile;
 use crate::process::{Background, Process};
-use crate::toolchain::{WasmToolchain, TARGET};
-use crate::{browser, build, paths, serve, setup, static_server, Error, Result};
+use crate::toolchain::{TARGET, WasmToolchain};
+use crate::{Error, Result, browser, build, paths, serve, setup, static_server};
 
 /// Packages whose unit tests are short. Optimising their code a second time, for those tests, would
 /// take minutes and save seconds.

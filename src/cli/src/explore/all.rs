@@ -2,13 +2,13 @@
 
 use lockstep_analysis::explore::{Causes, DistinctCause, Search};
 use lockstep_i18n::explore::ExploreText;
-use lockstep_i18n::{number, Locale};
-use serde_json::{json, Value};
+use lockstep_i18n::{Locale, number};
+use serde_json::{Value, json};
 
-use super::{parallel, result_json, save, violation_json, warn, write_nothing_found, Request};
+use super::{Request, parallel, result_json, save, violation_json, warn, write_nothing_found};
 use crate::console::Console;
 use crate::report::Report;
-use crate::{progress, Outcome};
+use crate::{Outcome, progress};
 
 /// Tries `runs` schedules and reports their causes. `--out` saves the first one.
 pub(super) fn explore(

@@ -6,24 +6,24 @@ mod parallel;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use clap::{value_parser, ArgAction, ArgMatches, Command, ValueHint};
+use clap::{ArgAction, ArgMatches, Command, ValueHint, value_parser};
 use lockstep_analysis::explore::{Counterexample, FaultKind, Goal, Options, Search};
 use lockstep_analysis::order::GroupOrder;
-use lockstep_api::json::order::order_json;
 use lockstep_api::Issue;
+use lockstep_api::json::order::order_json;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explore::ExploreText;
 use lockstep_i18n::order::OrderWords;
-use lockstep_i18n::{number, Locale};
+use lockstep_i18n::{Locale, number};
 use lockstep_scenario::Evidence;
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Input, Simulate};
-use crate::report::{write_json, Report};
+use crate::report::{Report, write_json};
 use crate::verdict::Negative;
-use crate::{atomic_write, options, progress, Outcome};
+use crate::{Outcome, atomic_write, options, progress};
 
 const DEFAULT_RUNS: u32 = 2_000;
 
@@ -90,9 +90,10 @@ pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult 
     let text = console.text();
     let (input, request) = (options::input(matches, text)?, Request::parse(matches, text)?);
     if let (Input::Path(path), Some(out)) = (&input, &request.out)
-        && fs::canonicalize(path).is_ok_and(|path| fs::canonicalize(out).is_ok_and(|o| o == path)) {
-            return Err(text.out_is_input().to_owned());
-        }
+        && fs::canonicalize(path).is_ok_and(|path| fs::canonicalize(out).is_ok_and(|o| o == path))
+    {
+        return Err(text.out_is_input().to_owned());
+    }
     let mut report = Report::new(&input);
     let outcome = explore(&input, &request, &mut report, console);
     if request.json {

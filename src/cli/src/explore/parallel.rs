@@ -75,8 +75,7 @@ mod tests {
 
     use super::*;
 
-    const SOURCE: &str =
-        "topic orders FIFO 1 queue\ngroup billing reads orders orderly, handles in 1s\n\
+    const SOURCE: &str = "topic orders FIFO 1 queue\ngroup billing reads orders orderly, handles in 1s\n\
         producer p1\nconsumer c1 in billing\nconsumer c2 in billing\nat 3s p1 sends A1..A4";
 
     #[test]

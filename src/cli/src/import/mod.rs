@@ -8,19 +8,19 @@ use std::path::{Path, PathBuf};
 
 use accept::Acceptance;
 use clap::builder::PossibleValuesParser;
-use clap::{value_parser, Arg, ArgAction, ArgGroup, ArgMatches, Command};
+use clap::{Arg, ArgAction, ArgGroup, ArgMatches, Command, value_parser};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::import::ImportText;
-use lockstep_import::{import_sources, Condition, Source, Status, Verdict, MAX_BYTES};
+use lockstep_import::{Condition, MAX_BYTES, Source, Status, Verdict, import_sources};
 use output::Output;
 use serde_json::json;
 
 use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::input::{self, describe_io_error, Input};
-use crate::report::{write_json, Report};
+use crate::input::{self, Input, describe_io_error};
+use crate::report::{Report, write_json};
 use crate::verdict::Negative;
-use crate::{options, Outcome};
+use crate::{Outcome, options};
 
 const FAILING: [Verdict; 2] = [Verdict::NotSafe, Verdict::CannotTell];
 

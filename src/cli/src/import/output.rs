@@ -2,14 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
+use lockstep_i18n::Locale;
 use lockstep_i18n::explain::PageText;
 use lockstep_i18n::import::ImportText;
 use lockstep_i18n::review::ReviewText;
-use lockstep_i18n::Locale;
 use lockstep_import::{
     Check, Entry, Import, Question, Review, Source, Status, UnknownTopic, Verdict,
 };
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 use super::accept::Acceptance;
 
@@ -237,11 +237,7 @@ impl Output<'_> {
     /// Repeats the result of the review after a long report.
     pub(super) fn reminder(&self) -> Vec<String> {
         let is_needed = self.result.entries.len() >= MANY_ENTRIES && self.result.scenario.is_some();
-        if is_needed {
-            vec![String::new(), self.result.headline.clone()]
-        } else {
-            Vec::new()
-        }
+        if is_needed { vec![String::new(), self.result.headline.clone()] } else { Vec::new() }
     }
 
     pub(super) fn json(&self) -> Value {

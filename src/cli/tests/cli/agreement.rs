@@ -4,13 +4,13 @@
 use std::path::Path;
 
 use lockstep_api::Simulation;
-use lockstep_i18n::summary::Reporter;
 use lockstep_i18n::Locale;
+use lockstep_i18n::summary::Reporter;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::rng::{Stream, Streams};
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
-use crate::common::{assert_contains, Folder};
+use crate::common::{Folder, assert_contains};
 
 const SEEDED_RUNS: u64 = 200;
 
@@ -127,8 +127,7 @@ fn on_seeded_runs() {
 
 #[test]
 fn a_comparison_reports_the_disorder_of_a_variant() {
-    let source =
-        "topic orders 4 queues\ngroup billing reads orders orderly, handles in 100ms..500ms\n\
+    let source = "topic orders 4 queues\ngroup billing reads orders orderly, handles in 100ms..500ms\n\
                   producer p1 selects by hash\nconsumer c1 in billing\n\
                   at 3s p1 sends 200 messages over 8 groups, 8 a second\nrun until 90s\n";
     let call = Folder::new(&[]).pipe(source, "compare - --with concurrent").exits(1);

@@ -1,6 +1,6 @@
 //! Forms of arguments, and usage errors.
 
-use crate::common::{assert_contains, Folder, GOOD, POISON};
+use crate::common::{Folder, GOOD, POISON, assert_contains};
 
 #[test]
 fn a_value_may_follow_an_equals_sign() {

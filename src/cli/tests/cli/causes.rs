@@ -1,7 +1,7 @@
 //! Causes that resemble another one: a lost disk and a power loss, a refusal and a timeout, a dropped
 //! broadcast and a missing retry queue, and the reasons for which a key selects no queue.
 
-use crate::common::{assert_contains, Folder};
+use crate::common::{Folder, assert_contains};
 
 const LOST_DISK: &str = include_str!("causes/lost-disk-guarantee.scn");
 

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::common::{assert_contains, column, failing, rejected, Folder, GOOD};
+use crate::common::{Folder, GOOD, assert_contains, column, failing, rejected};
 
 /// [`GOOD`] with a heading of the maximum length in line 10 and a longer one in line 11.
 fn with_long_heading() -> String {

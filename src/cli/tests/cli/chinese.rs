@@ -1,7 +1,7 @@
 //! `--lang zh`: help, errors and reports are in Chinese, and JSON is not affected.
 
 use crate::arguments::USAGE_ERRORS;
-use crate::common::{assert_contains, failing, rejected, unformatted, Folder, GOOD, POISON};
+use crate::common::{Folder, GOOD, POISON, assert_contains, failing, rejected, unformatted};
 
 #[test]
 fn usage_errors_contain_no_english() {

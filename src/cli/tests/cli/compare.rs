@@ -1,10 +1,10 @@
 //! `lockstep compare`.
 
-use lockstep_i18n::compare::CompareText;
 use lockstep_i18n::Locale;
-use serde_json::{json, Value};
+use lockstep_i18n::compare::CompareText;
+use serde_json::{Value, json};
 
-use crate::common::{assert_contains, column, Folder, GOOD, POISON};
+use crate::common::{Folder, GOOD, POISON, assert_contains, column};
 
 const TEXT: CompareText = CompareText(Locale::En);
 

@@ -1,10 +1,10 @@
 //! `lockstep diagnose`.
 
-use lockstep_i18n::explain::PageText;
 use lockstep_i18n::Locale;
+use lockstep_i18n::explain::PageText;
 use serde_json::json;
 
-use crate::common::{assert_contains, column, Folder, GOOD, POISON};
+use crate::common::{Folder, GOOD, POISON, assert_contains, column};
 
 #[test]
 fn json_and_text_give_the_problem_its_evidence_and_fixes() {

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::common::{assert_contains, Folder};
+use crate::common::{Folder, assert_contains};
 
 fn page() -> String {
     std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/cli.md")).unwrap()

@@ -1,6 +1,6 @@
 //! A negative verdict exits with 1 by default, and with 0 if `--allow` names it.
 
-use crate::common::{assert_contains, Folder};
+use crate::common::{Folder, assert_contains};
 
 const SHOP: &str = "\
 topic    orders FIFO 2 queues

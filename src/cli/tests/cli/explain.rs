@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::common::{assert_contains, column, Folder, POISON};
+use crate::common::{Folder, POISON, assert_contains, column};
 
 #[test]
 fn json_and_text_give_the_state_causes_rule_and_fixes() {
@@ -108,8 +108,7 @@ fn a_low_retry_limit_is_only_for_a_poison_message_and_states_its_outage() {
 
 #[test]
 fn simultaneous_calls_of_broadcasting_consumers_are_no_takeover() {
-    let source =
-        "topic t 1 queue\ngroup g reads t concurrent, handles in 2s\nproducer p selects by hash\n\
+    let source = "topic t 1 queue\ngroup g reads t concurrent, handles in 2s\nproducer p selects by hash\n\
                   message-model of g is broadcasting\nconsumer c1 in g\nconsumer c2 in g\n\
                   at 5s p sends A1\nrun until 9s\n";
     let out = Folder::new(&[]).pipe(source, "explain - A1 --at 6s").exits(0).out;
@@ -119,8 +118,7 @@ fn simultaneous_calls_of_broadcasting_consumers_are_no_takeover() {
 
 #[test]
 fn consumers_with_one_client_id_both_hold_the_lock() {
-    let source =
-        "topic t 1 queue\ngroup g reads t orderly, handles in 2s\nproducer p selects by hash\n\
+    let source = "topic t 1 queue\ngroup g reads t orderly, handles in 2s\nproducer p selects by hash\n\
                   consumer c1 in g\nconsumer c2 in g\nclient-id of c1 is x\nclient-id of c2 is x\n\
                   at 25s p sends A1\nrun until 29s\n";
     let out = Folder::new(&[]).pipe(source, "explain - A1 --at 26s").exits(0).out;

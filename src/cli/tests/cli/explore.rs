@@ -1,10 +1,10 @@
 //! `lockstep explore`.
 
-use lockstep_i18n::explore::ExploreText;
 use lockstep_i18n::Locale;
-use serde_json::{json, Value};
+use lockstep_i18n::explore::ExploreText;
+use serde_json::{Value, json};
 
-use crate::common::{assert_contains, Folder, GOOD};
+use crate::common::{Folder, GOOD, assert_contains};
 
 /// A scenario whose order depends on no message failing.
 const FRAGILE: &str = "\

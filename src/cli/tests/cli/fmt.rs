@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::common::{column, unformatted, Folder, GOOD};
+use crate::common::{Folder, GOOD, column, unformatted};
 
 const YAML: &str = "services:\n  broker:\n    image: rocketmq\n";
 
@@ -53,10 +53,10 @@ fn json_gives_the_status_of_each_file() {
 #[cfg(unix)]
 mod unix {
     use std::fs::{self, Permissions};
-    use std::os::unix::fs::{symlink, PermissionsExt};
+    use std::os::unix::fs::{PermissionsExt, symlink};
     use std::process::Command;
 
-    use crate::common::{assert_contains, unformatted, Call, Folder, GOOD};
+    use crate::common::{Call, Folder, GOOD, assert_contains, unformatted};
 
     #[test]
     fn a_link_stays_a_link_and_its_target_keeps_its_permissions() {

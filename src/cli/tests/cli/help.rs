@@ -1,6 +1,6 @@
 //! Help, version, reference and shell completions.
 
-use crate::common::{assert_contains, Folder};
+use crate::common::{Folder, assert_contains};
 
 /// The names of all commands, taken from a generated completion script.
 pub(crate) fn commands(folder: &Folder) -> Vec<String> {

@@ -1,6 +1,6 @@
 //! `lockstep import`.
 
-use crate::common::{assert_contains, column, Folder};
+use crate::common::{Folder, assert_contains, column};
 
 pub(crate) const COMMANDS: &str = "mqadmin updateTopic -t parcels -r 6 -w 6\n";
 const GROUP: &str = "rocketmq.consumer.group=tracking\nrocketmq.consumer.topic=parcels\n";

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::common::{assert_contains, column, failing, unformatted, Folder, GOOD, POISON};
+use crate::common::{Folder, GOOD, POISON, assert_contains, column, failing, unformatted};
 
 /// Every command that reads a scenario, with `FILE` in place of the file.
 const READERS: [&str; 6] = [

@@ -1,10 +1,10 @@
 //! The order verdict in `diagnose` and `explore`.
 
-use lockstep_i18n::explain::PageText;
 use lockstep_i18n::Locale;
+use lockstep_i18n::explain::PageText;
 use serde_json::json;
 
-use crate::common::{assert_contains, column, Folder};
+use crate::common::{Folder, assert_contains, column};
 
 const SAFE: &str = "\
 topic orders 2 queues

@@ -1,6 +1,6 @@
 //! Closed and failing output streams, and escaping of control characters.
 
-use crate::common::{assert_contains, failing, unformatted, Call, Folder, GOOD, POISON};
+use crate::common::{Call, Folder, GOOD, POISON, assert_contains, failing, unformatted};
 
 /// Runs a call whose standard output is a pipe that has no reader.
 fn with_closed_pipe(folder: &Folder, arguments: &str) -> Call {

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::common::{assert_contains, column, Folder};
+use crate::common::{Folder, assert_contains, column};
 
 const SHOP: &str = "\
 topic    orders FIFO 1 queue

@@ -1,6 +1,6 @@
 //! `order kept`, `order broken` and the `order` of `explore` mean the sending order.
 
-use crate::common::{assert_contains, Folder};
+use crate::common::{Folder, assert_contains};
 
 const SHOP: &str = "\
 topic    orders FIFO 2 queues

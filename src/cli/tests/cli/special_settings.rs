@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::common::{column, Call, Folder};
+use crate::common::{Call, Folder, column};
 
 fn check(source: &str) -> Call {
     Folder::new(&[("a.scn", source)]).run("check --json a.scn")

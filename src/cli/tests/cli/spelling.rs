@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::common::{assert_contains, column, Folder, GOOD};
+use crate::common::{Folder, GOOD, assert_contains, column};
 
 const CONF: &str = "brokerName = a\nbrokerId = 0\ndeleteWhen = 04\n";
 

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::common::{assert_contains, column, Folder, GOOD, POISON};
+use crate::common::{Folder, GOOD, POISON, assert_contains, column};
 
 /// [`POISON`] with a retry limit, and with a second consumer group that has none.
 fn two_groups() -> String {

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::common::{assert_contains, column, Folder};
+use crate::common::{Folder, assert_contains, column};
 
 /// Each consumer can process 10 of the 15 messages a second.
 pub(crate) const LOAD: &str = "\

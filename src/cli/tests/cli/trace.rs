@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::common::{assert_contains, rejected, Call, Folder, GOOD, POISON};
+use crate::common::{Call, Folder, GOOD, POISON, assert_contains, rejected};
 
 fn records(call: &Call) -> Vec<Value> {
     call.out.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
@@ -31,8 +31,7 @@ fn text_and_json_have_one_line_for_each_fact() {
 
 #[test]
 fn pop_facts_have_json_fields() {
-    let source =
-        "topic T FIFO 1 queue\ngroup G reads T fifo\nproducer p1\nconsumer c1 in G simple\n\
+    let source = "topic T FIFO 1 queue\ngroup G reads T fifo\nproducer p1\nconsumer c1 in G simple\n\
         at 1s p1 sends A1\nat 2s c1 receives invisible-duration 20s\nat 3s c1 acks A1\n\
         at 4s reset G to latest\nat 5s broker loses power\n";
     let records = records(&Folder::new(&[("a.scn", source)]).run("trace --json a.scn"));

@@ -1,6 +1,6 @@
 //! What a run does not test does not pass, with default options.
 
-use crate::common::{assert_contains, Folder};
+use crate::common::{Folder, assert_contains};
 
 const SHOP: &str = "\
 topic    orders FIFO 2 queues

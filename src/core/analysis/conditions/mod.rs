@@ -27,10 +27,10 @@ pub(crate) use limit::{Crossing, LimitCase};
 pub use limit::{Harm, Limit};
 pub use missing::Missing;
 use pairs::pairs;
-pub(crate) use pairs::{subscriptions, Pair};
+pub(crate) use pairs::{Pair, subscriptions};
 pub(crate) use scope::Scope;
 pub(crate) use sends::SendCommand;
-use sends::{missing_settings, Sends};
+use sends::{Sends, missing_settings};
 
 /// The number of pairs of each link that a search may choose from. Early ones have short replays.
 const MAX_SUSPECTS: usize = 200;

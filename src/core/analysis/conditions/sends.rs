@@ -69,9 +69,10 @@ impl<'a> Sends<'a> {
         let mut queues = vec![None; world.shared.messages.len()];
         for record in session.facts() {
             if let Fact::MessageStored { msg, queue, kind, .. } = record.fact
-                && !matches!(kind, StoredKind::Retry | StoredKind::DeadLetter) {
-                    queues[msg.index()].get_or_insert((queue.broker, queue.id));
-                }
+                && !matches!(kind, StoredKind::Retry | StoredKind::DeadLetter)
+            {
+                queues[msg.index()].get_or_insert((queue.broker, queue.id));
+            }
         }
 
         Self { world, origins, queues, resized: resized_topics(session) }

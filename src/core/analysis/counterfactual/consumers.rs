@@ -11,7 +11,7 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 use super::safety::min_invisible_ms;
 use super::{CandidateBuilder, Change};
 use crate::status::faults::{self, Fault};
-use crate::status::{causes, grpc, message, Longer, Refusing, SkippedBy};
+use crate::status::{Longer, Refusing, SkippedBy, causes, grpc, message};
 
 /// The first release in which `channelExpiredTimeout` is a setting instead of a constant.
 pub(crate) const CHANNEL_TIMEOUT_SINCE: Version = Version(5, 1, 0);
@@ -39,7 +39,7 @@ impl CandidateBuilder<'_, '_> {
         let broker = match by {
             Refusing::Proxy(_) => return self.serve(client, RequestKind::Receive),
             Refusing::Unregistered { replaced: true, .. } => {
-                return self.stop_inconsistent_member(client)
+                return self.stop_inconsistent_member(client);
             }
             Refusing::Unregistered { broker, .. } | Refusing::Outdated { broker, .. } => {
                 Some(broker)

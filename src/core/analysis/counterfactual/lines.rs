@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_scenario::{print_rolling_restart, CommandStatement, Quote};
+use lockstep_scenario::{CommandStatement, Quote, print_rolling_restart};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 

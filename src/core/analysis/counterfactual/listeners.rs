@@ -9,7 +9,7 @@ use lockstep_sim::protocol::pop::PopSetting;
 use super::safety::{PoisonMessages, SET_ASIDE_RETRIES};
 use super::{CandidateBuilder, Change};
 use crate::status::refinement::is_limited_by_queue;
-use crate::status::{causes, message, ownership, rollback, Doing, Reason, Run};
+use crate::status::{Doing, Reason, Run, causes, message, ownership, rollback};
 
 impl CandidateBuilder<'_, '_> {
     /// Suggests that the next listener calls for a message succeed.

@@ -14,7 +14,7 @@ mod transactions;
 
 pub use crate::change::{Change, ChangedCommands, Counterfactual, Effect};
 pub(crate) use consumers::CHANNEL_TIMEOUT_SINCE;
-use edit::{longer_invisible, WITH_DEAD_LETTERS};
+use edit::{WITH_DEAD_LETTERS, longer_invisible};
 pub(crate) use handover::SHORT_IDLE_MS;
 pub use lines::{Lines, Quoted};
 pub(crate) use listeners::other_key;
@@ -24,16 +24,16 @@ use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, RequestKind, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
 pub(crate) use producers::fitting_type;
-pub use source::source_with_change;
 pub(crate) use source::AFTERMATH_MS;
+pub use source::source_with_change;
 
 pub use crate::counterfactual::branch::{
-    attempt, gets_by_hand, verified_fixes, verified_fixes_at, with as with_change, Attempt,
-    MAX_BRANCH_EVENTS,
+    Attempt, MAX_BRANCH_EVENTS, attempt, gets_by_hand, verified_fixes, verified_fixes_at,
+    with as with_change,
 };
 use crate::status::{
-    causes, message, rollback, Bound, Core, Doing, Headline, LockState, Longer, Reason, Run,
-    SecondaryReason, SkippedBy,
+    Bound, Core, Doing, Headline, LockState, Longer, Reason, Run, SecondaryReason, SkippedBy,
+    causes, message, rollback,
 };
 
 struct CandidateBuilder<'r, 'a> {

@@ -7,14 +7,14 @@ use lockstep_sim::protocol::command::{
     Command, GroupSetting, Label, MessageSpec, Refusal, SendMode,
 };
 use lockstep_sim::protocol::fact::{BrokerStop, Fact, RequestKind, SendFailure};
-use lockstep_sim::rules::delay::{DelayTable, DEFAULT_DELAY_LEVELS};
+use lockstep_sim::rules::delay::{DEFAULT_DELAY_LEVELS, DelayTable};
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::runtime::names::{Topic, TopicUse};
 use lockstep_sim::runtime::shared::type_of;
 
 use super::{CandidateBuilder, Change, Counterfactual, Effect};
 use crate::status::faults::{self, Fault};
-use crate::status::{causes, message, ownership, Reason, Run};
+use crate::status::{Reason, Run, causes, message, ownership};
 
 impl CandidateBuilder<'_, '_> {
     /// Suggests making a failed send valid, or removing the faults that affected it.

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_scenario::{load, normalize, parse, say_behind, write_time, LineKind, Statement};
+use lockstep_scenario::{LineKind, Statement, load, normalize, parse, say_behind, write_time};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 
-use super::lines::Lines;
 use super::Change;
+use super::lines::Lines;
 
 /// Time for which a run continues after the commands that a change adds at its end, in ms. It
 /// covers a lock's lease and the rebalance after it.

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::pop::PopCommand;
 
 use super::CandidateBuilder;
 use crate::status::faults::{self, Fault};
-use crate::status::{transactions, Undone};
+use crate::status::{Undone, transactions};
 
 impl CandidateBuilder<'_, '_> {
     /// Suggests removing whatever blocked the transaction's decision, or committing it immediately

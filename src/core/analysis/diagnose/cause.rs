@@ -1,6 +1,6 @@
 //! The circumstances behind a cause, and which causes are reported together.
 
-use std::mem::{discriminant, Discriminant};
+use std::mem::{Discriminant, discriminant};
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, Ms, MsgId, Party, ProducerId, TopicId};
 use lockstep_sim::protocol::fact::SendFailure;
@@ -9,7 +9,7 @@ use lockstep_sim::world::World;
 use crate::cause::Cause;
 use crate::measure::Throughput;
 use crate::problem::{Held, RootCause};
-use crate::status::{ownership, Reason};
+use crate::status::{Reason, ownership};
 
 /// The circumstance behind a cause that describes only its effect, such as a failed send.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -114,30 +114,30 @@ impl Key {
         Self::Code(match *cause {
             // The classic client chooses its start offset; the proxy does so for gRPC consumers.
             Cause::BeginsBehind { group, .. } => {
-                return Self::Numbered(cause.code(), ownership::is_grpc(world, group).into())
+                return Self::Numbered(cause.code(), ownership::is_grpc(world, group).into());
             }
             Cause::Broken { root_cause: RootCause::TakenOver { .. }, .. }
             | Cause::TwoOwners { .. } => "queue-reassigned",
             Cause::Broken { root_cause: RootCause::ToRetryTopic { .. }, .. } => "retry-loop",
             Cause::Broken { root_cause: RootCause::Reset { .. }, .. } => "skipped-by-reset",
             Cause::Broken { root_cause: RootCause::SentBack { group }, .. } => {
-                return Self::Order(discriminant(&RootCause::ConcurrentListener { group }))
+                return Self::Order(discriminant(&RootCause::ConcurrentListener { group }));
             }
             Cause::Broken { root_cause: RootCause::CameBack { group }, .. } => {
-                return Self::Order(discriminant(&RootCause::UnorderedGroup { group }))
+                return Self::Order(discriminant(&RootCause::UnorderedGroup { group }));
             }
             Cause::Broken { root_cause, .. } => return Self::Order(discriminant(&root_cause)),
             Cause::Held { by, .. } => return Self::Held(discriminant(&by)),
             Cause::Stands { reason, .. } => return Self::of_status(&reason),
             Cause::TypeMismatch { topic, producer } => {
-                return Self::Sender(cause.code(), topic, producer)
+                return Self::Sender(cause.code(), topic, producer);
             }
             // Each consumer group has its own bottleneck.
             Cause::FallsBehind { group, .. } => {
-                return Self::Numbered(cause.code(), group.0.into())
+                return Self::Numbered(cause.code(), group.0.into());
             }
             Cause::CommandsRefused { index, .. } => {
-                return Self::Numbered(cause.code(), index.into())
+                return Self::Numbered(cause.code(), index.into());
             }
             Cause::SendsFailed { failure, full, .. } => {
                 // An unreachable broker causes several kinds of error in turn.
@@ -150,17 +150,17 @@ impl Key {
                 return Self::Numbered(cause.code(), class);
             }
             Cause::ProgressNotReported { by: Some(by), .. } => {
-                return Self::Held(discriminant(&by))
+                return Self::Held(discriminant(&by));
             }
             Cause::NoFailover { obstacle, .. } => {
-                return Self::Numbered(cause.code(), obstacle as i64)
+                return Self::Numbered(cause.code(), obstacle as i64);
             }
             Cause::DiskLost { on_restart, .. } => {
-                return Self::Numbered(cause.code(), on_restart.into())
+                return Self::Numbered(cause.code(), on_restart.into());
             }
             Cause::Status { reason, .. } => return Self::of_status(&reason),
             Cause::DelayAboveLimit { limit_ms, .. } => {
-                return Self::Numbered(cause.code(), limit_ms)
+                return Self::Numbered(cause.code(), limit_ms);
             }
             Cause::ProgressNotReported { by: None, .. } => "hung-consumer",
             Cause::MemberNotRemoved { .. } => "lock-not-released",

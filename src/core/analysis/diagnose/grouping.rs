@@ -10,11 +10,11 @@ use lockstep_sim::base::ids::{GroupId, Ms};
 use super::blame::Corrections;
 use super::cause::Key;
 use super::rules::{self, Attribution, Context};
-use super::{queue_skew, run_problems, Cause, Observation, RootFactor, SymptomKind};
+use super::{Cause, Observation, RootFactor, SymptomKind, queue_skew, run_problems};
 use crate::counterfactual::safety::PoisonMessages;
 use crate::measure::{Detail, Measurement, Occurrence};
 use crate::status::calls::succeeds_at;
-use crate::status::{reason, Reason, Run};
+use crate::status::{Reason, Run, reason};
 
 const POISON: &str = "poison-message";
 /// The key of failures that ended before the retries did.
@@ -164,11 +164,7 @@ pub(super) fn bucket_key(
         has_succeeded(one) || was_skipped_in_outage(&measurement.observer.run, one)
     };
 
-    if cause == Key::Code(POISON) && subject.is_some_and(has_recovered) {
-        RECOVERED
-    } else {
-        cause
-    }
+    if cause == Key::Code(POISON) && subject.is_some_and(has_recovered) { RECOVERED } else { cause }
 }
 
 /// Whether a failing message was skipped, and would succeed now.

@@ -34,7 +34,7 @@ pub use subject::{finding_for, slow_call_remedy};
 
 pub use crate::cause::Cause;
 use crate::index::FactIndex;
-pub use crate::measure::{is_blocking, Backlog, Observation, SymptomKind, WaitKind, Waits};
+pub use crate::measure::{Backlog, Observation, SymptomKind, WaitKind, Waits, is_blocking};
 pub use crate::problem::{Above, Held, Symptom};
 
 /// Diagnoses a session up to `until_ms` (at least the time of its last event). `index` must be up to

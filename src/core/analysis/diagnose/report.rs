@@ -8,10 +8,10 @@ use super::fixes::Verifier;
 use super::grouping::{self, Bucket};
 use super::rules::{self, Attribution, Context};
 use super::{
-    blame, notes, BadConsumer, Cause, Key, Observation, Plan, Remedy, RemedyKind, RootFactor,
-    SecondCause, Symptom, SymptomKind,
+    BadConsumer, Cause, Key, Observation, Plan, Remedy, RemedyKind, RootFactor, SecondCause,
+    Symptom, SymptomKind, blame, notes,
 };
-use crate::counterfactual::{source_with_change, Change};
+use crate::counterfactual::{Change, source_with_change};
 use crate::explain::Refinement;
 use crate::guarantee::Missing;
 use crate::index::FactIndex;

@@ -12,7 +12,7 @@ use lockstep_sim::protocol::pop::PopFact;
 use super::rules::Attribution;
 use super::{Cause, RootFactor, Symptom};
 use crate::limits::rejected_polls;
-use crate::measure::{mismatched_transactions, History, Measurement, Observer, MIN_STALL_MS};
+use crate::measure::{History, MIN_STALL_MS, Measurement, Observer, mismatched_transactions};
 use crate::status::config_history;
 use crate::status::resets::{self, ResetOutcome};
 

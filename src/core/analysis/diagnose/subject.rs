@@ -4,15 +4,15 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
-use super::fixes::{first_remedy, Verifier};
+use super::fixes::{Verifier, first_remedy};
 use super::grouping::{self, Bucket};
 use super::report::test_causes;
-use super::rules::{message_of, obstacle_facts, Attribution};
+use super::rules::{Attribution, message_of, obstacle_facts};
 use super::{Cause, Finding, Remedy, Symptom, SymptomKind};
-use crate::measure::{is_obstacle, Call, Detail, Measurement, Observer, Occurrence};
+use crate::measure::{Call, Detail, Measurement, Observer, Occurrence, is_obstacle};
 use crate::status::{
-    config_history, entity_states, message, Explanation, GroupState, Headline, QueueState, Reason,
-    Run, WorkState,
+    Explanation, GroupState, Headline, QueueState, Reason, Run, WorkState, config_history,
+    entity_states, message,
 };
 use crate::summary::Summary;
 

@@ -13,15 +13,15 @@
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 
+pub use crate::status::{
+    About, Amount, Bound, CausalFact, Collateral, Constant, Counted, DiscardReason, Doing,
+    Explanation, FailoverObstacle, GroupState, Headline, LevelState, LockState, Longer, QueueState,
+    Reason, Refinement, Refusing, ResolveError, Rule, Run, SecondaryReason, SkippedBy, Undone,
+    Value, ValueName, WorkState, lies_at, lies_in, own_lag, reason, resolve_later_subject,
+    resolve_subject, waiting,
+};
 use crate::status::{
     blocked_messages, broadcasting, causes, refinement, secondary_reasons, subject, values,
-};
-pub use crate::status::{
-    lies_at, lies_in, own_lag, reason, resolve_later_subject, resolve_subject, waiting, About,
-    Amount, Bound, CausalFact, Collateral, Constant, Counted, DiscardReason, Doing, Explanation,
-    FailoverObstacle, GroupState, Headline, LevelState, LockState, Longer, QueueState, Reason,
-    Refinement, Refusing, ResolveError, Rule, Run, SecondaryReason, SkippedBy, Undone, Value,
-    ValueName, WorkState,
 };
 
 /// Explains a subject. Returns `None` if it does not exist in the run.

@@ -6,7 +6,7 @@ use lockstep_sim::world::World;
 
 use super::counterexample::end_ms;
 use super::run::{Hit, Verdict};
-use super::{shrink, Counterexample, Found, Goal, Search, Violation};
+use super::{Counterexample, Found, Goal, Search, Violation, shrink};
 use crate::diagnose::{Diagnosis, Finding, Key, Observation, SymptomKind};
 use crate::index::FactIndex;
 

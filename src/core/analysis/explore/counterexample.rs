@@ -1,8 +1,8 @@
 //! Writes a shrunk schedule as a scenario, and verifies it by replaying the text.
 
 use lockstep_scenario::{
-    check, format, load, normalize, parse, play, quote, say_behind, write_time, Evidence, LineKind,
-    State, Statement, MARGIN_MS,
+    Evidence, LineKind, MARGIN_MS, State, Statement, check, format, load, normalize, parse, play,
+    quote, say_behind, write_time,
 };
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::MAX_TIME_MS;

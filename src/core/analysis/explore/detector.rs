@@ -10,8 +10,8 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::world::World;
 
-use super::run::Hit;
 use super::Goal;
+use super::run::Hit;
 
 /// A broken guarantee, with the names that the scenario uses.
 #[derive(Clone, Debug, PartialEq, Eq)]

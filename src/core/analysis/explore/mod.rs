@@ -21,7 +21,7 @@ pub use causes::{Attributed, Causes, DistinctCause};
 pub use counterexample::Counterexample;
 pub use detector::Violation;
 use fault::Fault;
-use lockstep_scenario::{load, play, Diagnostic, Program};
+use lockstep_scenario::{Diagnostic, Program, load, play};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
 pub use options::{FaultKind, Goal, Options};

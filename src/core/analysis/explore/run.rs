@@ -7,13 +7,13 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Model;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_sim::session::{Session, MAX_EVENTS};
+use lockstep_sim::session::{MAX_EVENTS, Session};
 use lockstep_sim::world::World;
 
-use super::detector::{Detector, Violation, Watched};
-use super::fault::{commands, Fault};
-use super::targets::{Recorder, LONGEST_TIMEOUT_MS};
 use super::Goal;
+use super::detector::{Detector, Violation, Watched};
+use super::fault::{Fault, commands};
+use super::targets::{LONGEST_TIMEOUT_MS, Recorder};
 
 /// A schedule may take this many times the events of the fault-free run, plus [`SPARE_EVENTS`].
 const EVENT_FACTOR: u32 = 4;

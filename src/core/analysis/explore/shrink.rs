@@ -3,9 +3,9 @@
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Attempts, Command};
 
+use super::Found;
 use super::fault::Fault;
 use super::run::{Runner, Verdict};
-use super::Found;
 
 /// Times are rounded to the coarsest of these units that keeps the violation.
 const UNITS_MS: [Ms; 3] = [1_000, 100, 10];

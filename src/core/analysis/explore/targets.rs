@@ -84,9 +84,11 @@ impl Recorder {
                     (call.party, call.msg) == (Party::Client(client), Some(msg))
                 };
                 if let Some(call) = self.deliveries.moments.iter_mut().rev().find(is_call)
-                    && call.until_ms == call.at_ms && at_ms <= self.until_ms {
-                        call.until_ms = at_ms;
-                    }
+                    && call.until_ms == call.at_ms
+                    && at_ms <= self.until_ms
+                {
+                    call.until_ms = at_ms;
+                }
             }
             _ if at_ms > self.until_ms => {}
             Fact::HandlingStarted { client, queue, msg, .. } => {

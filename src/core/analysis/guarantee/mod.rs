@@ -9,10 +9,10 @@ mod preconditions;
 
 use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::monitor::guarantee::Guarantee;
-use lockstep_sim::monitor::invariants::{second_call, Violation, ViolationKind};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind, second_call};
 use lockstep_sim::monitor::tracker::{Block, Breach, Duplicates};
 use lockstep_sim::session::Session;
-pub use preconditions::{can_await_termination, Promise};
+pub use preconditions::{Promise, can_await_termination};
 
 pub use crate::conditions::Missing;
 use crate::conditions::{Scope, Table};

@@ -10,7 +10,7 @@ use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::protocol::pop_packet::{GrpcCode, PopPacket};
 use lockstep_sim::session::{RunLimit, Session};
-pub use rejected_polls::{rejected_polls, RejectedPolls};
+pub use rejected_polls::{RejectedPolls, rejected_polls};
 
 /// Number of events or facts that are classified. A prime avoids aliasing with periodic activity.
 const SAMPLES: usize = 2_003;

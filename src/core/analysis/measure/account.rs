@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::{Decision, Fact};
 use super::outcomes::is_destroyed;
 use super::unfinished::is_in_flight;
 use super::{Detail, Measurement, Occurrence};
-use crate::status::{ownership, Reason};
+use crate::status::{Reason, ownership};
 
 /// The number of messages in each state. Every message that an application passed to a producer is
 /// in exactly one, the first of this list that applies.

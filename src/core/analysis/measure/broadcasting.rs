@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::processed::broadcast_consumer;
 use lockstep_sim::protocol::fact::Fact;
 
-use super::{Call, Detail, History, Observer, Occurrence, SymptomKind, MIN_STALL_MS};
+use super::{Call, Detail, History, MIN_STALL_MS, Observer, Occurrence, SymptomKind};
 use crate::status::ownership;
 
 impl Observer<'_> {

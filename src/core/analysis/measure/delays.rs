@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 
 use super::{Detail, History, Observer, Occurrence, SymptomKind};
-use crate::status::{message, Reason};
+use crate::status::{Reason, message};
 
 /// Lateness that is not a symptom, in addition to the timer's precision.
 const TOLERANCE_MS: Ms = 5_000;

@@ -13,10 +13,10 @@ use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
 
+use super::Period;
 use super::crash_loops::CrashLoop;
 use super::waits::QueueStates;
-use super::Period;
-use crate::status::{ownership, Run};
+use crate::status::{Run, ownership};
 use crate::work;
 
 /// Number of messages whose short histories are cached. A rule reads a message and the next ones in

@@ -7,7 +7,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::processed::{Processed, Queues};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
-use super::{Observer, MIN_STALL_MS};
+use super::{MIN_STALL_MS, Observer};
 use crate::status::message;
 
 /// A consumer group, or one consumer of a broadcasting group by its first process.

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::{Ms, TopicId};
 use lockstep_sim::processed::Tally;
 
-use super::backlog::{rise, Passage, LONG_WAIT_MS, MANY};
+use super::backlog::{LONG_WAIT_MS, MANY, Passage, rise};
 use super::throughput::usual_members;
 use super::{Detail, Measurement, Occurrence, SymptomKind, Throughput, WaitKind, Waits};
 

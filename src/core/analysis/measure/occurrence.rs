@@ -83,19 +83,41 @@ impl SymptomKind {
     /// Returns the definition of the symptom in English.
     pub fn meaning(self) -> &'static str {
         match self {
-            Self::Reordered => "A later message of a message group is stored first, or its processing starts before an earlier one has finished.",
-            Self::Duplicated => "A consumer group, or one broadcasting consumer, processes a message successfully again, or a second send of its label to the same topic. A retry after a failed or interrupted call does not count, nor does a repeat that an idempotent listener ignores; a replay after an offset reset does.",
-            Self::Lost => "A broker accepted a message, but it was destroyed, or skipped after a delivery, before the consumer group processed it.",
-            Self::NeverDelivered => "A subscribed message was skipped, cannot be read, or was dead-lettered without a delivery.",
-            Self::Stalled => "A queue with waiting messages was idle for 30 s (10 s with a known cause, or at the end). Or one message held up later ones for 60 s, for 30 s in a slow call or repeated failures, or through five failures. Time before the first consumer starts, or after all have shut down gracefully, does not count.",
-            Self::Early => "A delayed message became available before its delivery time, allowing for `timerPrecisionMs`.",
-            Self::Late => "A delayed message became available more than 5 s after its delivery time, allowing for `timerPrecisionMs`.",
+            Self::Reordered => {
+                "A later message of a message group is stored first, or its processing starts before an earlier one has finished."
+            }
+            Self::Duplicated => {
+                "A consumer group, or one broadcasting consumer, processes a message successfully again, or a second send of its label to the same topic. A retry after a failed or interrupted call does not count, nor does a repeat that an idempotent listener ignores; a replay after an offset reset does."
+            }
+            Self::Lost => {
+                "A broker accepted a message, but it was destroyed, or skipped after a delivery, before the consumer group processed it."
+            }
+            Self::NeverDelivered => {
+                "A subscribed message was skipped, cannot be read, or was dead-lettered without a delivery."
+            }
+            Self::Stalled => {
+                "A queue with waiting messages was idle for 30 s (10 s with a known cause, or at the end). Or one message held up later ones for 60 s, for 30 s in a slow call or repeated failures, or through five failures. Time before the first consumer starts, or after all have shut down gracefully, does not count."
+            }
+            Self::Early => {
+                "A delayed message became available before its delivery time, allowing for `timerPrecisionMs`."
+            }
+            Self::Late => {
+                "A delayed message became available more than 5 s after its delivery time, allowing for `timerPrecisionMs`."
+            }
             Self::Refused => "A send failed and the message was never stored.",
-            Self::GrowingLag => "The traffic exceeded the capacity for 20 s, the lag grew to 20 messages, and one of them waited 10 s. A queue that was stalled for most of the waiting does not count.",
-            Self::DeadLettered => "A message was delivered and then moved to the dead-letter queue.",
+            Self::GrowingLag => {
+                "The traffic exceeded the capacity for 20 s, the lag grew to 20 messages, and one of them waited 10 s. A queue that was stalled for most of the waiting does not count."
+            }
+            Self::DeadLettered => {
+                "A message was delivered and then moved to the dead-letter queue."
+            }
             Self::TwoOwners => "Two consumers of a group processed one queue at the same time.",
-            Self::Redelivered => "A message was delivered again for a reason other than an ordinary retry, and nothing worse came of it.",
-            Self::Failing => "A message is unfinished at the end of the run after three or more failed calls, and does not count as a stall.",
+            Self::Redelivered => {
+                "A message was delivered again for a reason other than an ordinary retry, and nothing worse came of it."
+            }
+            Self::Failing => {
+                "A message is unfinished at the end of the run after three or more failed calls, and does not count as a stall."
+            }
         }
     }
 

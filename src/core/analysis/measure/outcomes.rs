@@ -11,10 +11,10 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::{
-    broadcasting, delays, Call, Detail, History, Observer, Occurrence, Scan, SymptomKind,
-    MIN_STALL_MS,
+    Call, Detail, History, MIN_STALL_MS, Observer, Occurrence, Scan, SymptomKind, broadcasting,
+    delays,
 };
-use crate::status::{message, ownership, Reason};
+use crate::status::{Reason, message, ownership};
 use crate::work;
 
 /// Returns the symptoms of messages that did not reach their queue, or not on time.

@@ -5,7 +5,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
-use super::{thread_count, Call, Observer};
+use super::{Call, Observer, thread_count};
 use crate::problem::Held;
 use crate::status::faults::{self, Fault};
 

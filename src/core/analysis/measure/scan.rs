@@ -13,7 +13,7 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
 
 use super::backlog::LONG_WAIT_MS;
 use super::idle_queues::Reader;
-use super::{Call, Observer, LONG_STALL_MS, MIN_STALL_MS};
+use super::{Call, LONG_STALL_MS, MIN_STALL_MS, Observer};
 use crate::work;
 
 /// The listener calls of one consumer process.
@@ -178,7 +178,7 @@ impl Scan {
                 }
             }
             Fact::Pop(PopFact::Received { client, msg, .. }) if observer.is_scripted(client) => {
-                return Some(msg)
+                return Some(msg);
             }
             Fact::ResultDiscarded { msg, .. }
             | Fact::Pop(

@@ -11,7 +11,7 @@ use lockstep_sim::protocol::fact::Fact;
 
 use super::idle_queues::active_since;
 use super::{Call, Detail, History, Observer, Occurrence, Stall, SymptomKind};
-use crate::status::{config_history, message, ownership, Reason};
+use crate::status::{Reason, config_history, message, ownership};
 
 /// Number of failures that makes a message a poison message.
 pub(crate) const POISON: u32 = 5;

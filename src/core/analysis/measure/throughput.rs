@@ -14,7 +14,7 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::rules::allocate::averagely;
 
-use super::{thread_count, Detail, Measurement, Observer, MIN_STALL_MS, POISON};
+use super::{Detail, MIN_STALL_MS, Measurement, Observer, POISON, thread_count};
 use crate::status::config_history;
 
 /// The least traffic that has a meaningful rate.

@@ -8,10 +8,10 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::processed::Tally;
 
 use super::{
-    Detail, Measurement, Observer, Occurrence, Scan, SymptomKind, LONG_STALL_MS, MIN_STALL_MS,
-    POISON,
+    Detail, LONG_STALL_MS, MIN_STALL_MS, Measurement, Observer, Occurrence, POISON, Scan,
+    SymptomKind,
 };
-use crate::status::{message, Doing, Reason};
+use crate::status::{Doing, Reason, message};
 
 /// The number of failures from which an unfinished message keeps failing.
 const REPEATED_FAILURES: usize = 3;

@@ -10,9 +10,9 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopFact};
 
+use super::Observer;
 use super::backlog::LONG_WAIT_MS;
 use super::idle_queues::Reader;
-use super::Observer;
 use crate::status::config_history::is_ordered_at;
 use crate::status::message;
 
@@ -175,9 +175,10 @@ fn activity(observer: &Observer<'_>) -> BTreeMap<(Reader, MessageQueue), Vec<Spa
     let mut add = |client, queue, kind, start: u32, mut until_ms: Ms| {
         // A graceful shutdown does not interrupt a call.
         if let Some((stop, how)) = observer.stop_of(client, start, observer.first_at(until_ms))
-            && (how != StopKind::Clean || kind != WaitKind::Work) {
-                until_ms = observer.at_ms(stop);
-            }
+            && (how != StopKind::Clean || kind != WaitKind::Work)
+        {
+            until_ms = observer.at_ms(stop);
+        }
 
         let reader = (observer.group_of(client), observer.broadcast_consumer(client));
         let span = Span { client, kind, from_ms: observer.at_ms(start), until_ms };

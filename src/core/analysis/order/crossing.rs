@@ -6,13 +6,13 @@ use lockstep_scenario::{extend_run, load, play};
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule, MessageSpec};
 use lockstep_sim::protocol::fact::BrokerStop;
-use lockstep_sim::session::{Session, MAX_EVENTS};
+use lockstep_sim::session::{MAX_EVENTS, Session};
 
-use super::search::{Search, SETTLING_MS};
-use super::timing::Timings;
 use super::Counterexample;
+use super::search::{SETTLING_MS, Search};
+use super::timing::Timings;
 use crate::conditions::{Crossing, Flaw, FlawKind, Limit, LimitCase, Scope, Table};
-use crate::counterfactual::{source_with_change, Change};
+use crate::counterfactual::{Change, source_with_change};
 
 /// The time within which every client has seen a change of the route, and has rebalanced.
 const SPREAD_MS: Ms = 180_000;

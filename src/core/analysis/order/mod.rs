@@ -23,9 +23,9 @@ use lockstep_sim::runtime::names::Group;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
-use crate::conditions::{subscriptions, Conditions, Scope, Table};
+use crate::conditions::{Conditions, Scope, Table, subscriptions};
 pub use crate::conditions::{Flaw, FlawKind, Harm, Limit, Link, Unchecked};
-pub use crossing::{cross_limit, Playback};
+pub use crossing::{Playback, cross_limit};
 use search::Search;
 pub use variation::{Counterexample, Slowdown, Variation};
 

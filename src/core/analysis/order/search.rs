@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use lockstep_scenario::{load, Program};
+use lockstep_scenario::{Program, load};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, MsgId, Party, TopicId};
 use lockstep_sim::processed::{Processed, Tally};

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule, Label, Mes
 use lockstep_sim::protocol::pop::PopCommand;
 
 use crate::conditions::{Flaw, Harm, SendCommand};
-use crate::counterfactual::{source_with_change, Change};
+use crate::counterfactual::{Change, source_with_change};
 
 /// A variation of a run that breaks its order, verified by a replay.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::nodes::consumer::process::Process;
 
-use super::{message, ownership, About, Core, Reason, Run};
+use super::{About, Core, Reason, Run, message, ownership};
 
 /// Maximum number of queue entries scanned after the blocking message.
 pub(crate) const MAX_BEHIND: i64 = 2_000;

@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::World;
 
 use super::refinement::history;
-use super::{classic, message, ownership, replicas, Reason, Refinement, Run, SkippedBy};
+use super::{Reason, Refinement, Run, SkippedBy, classic, message, ownership, replicas};
 
 fn client_of(world: &World, client: ClientId) -> Option<&Client> {
     world.clients.get(client.index()).and_then(Process::classic).filter(|c| c.broadcasts())

@@ -17,7 +17,7 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::protocol::pop_packet::Handle;
 use lockstep_sim::world::World;
 
-use super::{ownership, DiscardReason, Reason, Run};
+use super::{DiscardReason, Reason, Run, ownership};
 
 /// A running call for a message. Among several, the greatest is the one whose result is used.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -154,11 +154,7 @@ pub(crate) fn void(run: &Run<'_>, group: GroupId, msg: MsgId) -> Vec<Reason> {
     };
     // Where no lock decides between classic consumers, each of them uses its own result.
     let void = all.iter().filter(|call| {
-        if call.classic {
-            !call.counts || **call != best && !call.owned
-        } else {
-            **call != best
-        }
+        if call.classic { !call.counts || **call != best && !call.owned } else { **call != best }
     });
     let reasons = void.map(|call| {
         let until_ms = call.until_ms.max(run.now_ms());

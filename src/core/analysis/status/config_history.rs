@@ -13,7 +13,7 @@ use lockstep_sim::protocol::event::Subscribed;
 use lockstep_sim::runtime::names::Group;
 use lockstep_sim::runtime::shared::Shared;
 
-use super::{ownership, Run};
+use super::{Run, ownership};
 use crate::command_index::CommandKey;
 use crate::index::Category;
 

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::protocol::pop_packet::Act;
 use lockstep_sim::world::World;
 
-use super::{clocks, message, Reason, Run};
+use super::{Reason, Run, clocks, message};
 
 /// Whether a broker is up and rejects writes because its disk is full.
 pub(crate) fn is_full(world: &World, broker: BrokerId) -> bool {

@@ -10,8 +10,8 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::runtime::names::TopicUse;
 
 use super::{
-    broadcasting, classic, clocks, grpc, handover, message, ownership, replicas, resets,
-    GroupState, LockState, QueueState, Reason, Run, WorkState,
+    GroupState, LockState, QueueState, Reason, Run, WorkState, broadcasting, classic, clocks, grpc,
+    handover, message, ownership, replicas, resets,
 };
 
 /// Returns a consumer group's first unfinished message in a queue, with its reason.

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::Loss;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 
 use super::skipped::{passed_by, started_past};
-use super::{grpc, ownership, replicas, resets, Reason, Run, SkippedBy};
+use super::{Reason, Run, SkippedBy, grpc, ownership, replicas, resets};
 use crate::index::Category;
 
 /// Returns the reason if a consumer group has finished a message or will never receive it.
@@ -96,9 +96,11 @@ pub(crate) fn reason(
     }
     // A pending reset will cause it to be read again.
     if let Some(awaited) = resets::awaited(run, group, queue)
-        && awaited.offset <= offset && ownership::wants(run.world, group, queue, msg) {
-            return awaited.pause();
-        }
+        && awaited.offset <= offset
+        && ownership::wants(run.world, group, queue, msg)
+    {
+        return awaited.pause();
+    }
     Some(Reason::Passed { by: passed_by(run, msg, group, queue, offset) })
 }
 

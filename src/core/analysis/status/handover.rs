@@ -8,7 +8,7 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::fact::{DropReason, Fact};
 use lockstep_sim::rules::release::{self, Attempt};
 
-use super::{ownership, Reason, Run};
+use super::{Reason, Run, ownership};
 
 /// Maximum number of future rebalances to predict.
 const MAX_ROUNDS: u32 = 100;

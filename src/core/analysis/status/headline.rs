@@ -5,8 +5,8 @@ use lockstep_sim::nodes::consumer::process::Process;
 
 use super::rule_selection::{pop_rule, rule_of, threads_of};
 use super::{
-    causes, ownership, GroupState, Headline, LevelState, LockState, QueueState, Reason, Rule, Run,
-    WorkState,
+    GroupState, Headline, LevelState, LockState, QueueState, Reason, Rule, Run, WorkState, causes,
+    ownership,
 };
 
 impl Headline {
@@ -35,9 +35,10 @@ impl Headline {
         if let Some(reason) = self.reason() {
             if let (Self::Message { msg, group: Some(group), .. }, Reason::Dead { .. }) =
                 (self, reason)
-                && causes::died_on_receive(run, *msg, *group) {
-                    return Rule::ReceiveAttempts;
-                }
+                && causes::died_on_receive(run, *msg, *group)
+            {
+                return Rule::ReceiveAttempts;
+            }
             return rule_of(run, &reason, self.group(run));
         }
         match self {

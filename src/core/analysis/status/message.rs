@@ -8,11 +8,11 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::message::Record;
 use lockstep_sim::rules::retry::limit_makes_dead_letters;
-use lockstep_sim::runtime::names::{TopicUse, SCHEDULE_TOPIC};
+use lockstep_sim::runtime::names::{SCHEDULE_TOPIC, TopicUse};
 use lockstep_sim::world::World;
 
 use super::{
-    calls, classic, disk, finished, grpc, ownership, replicas, sending, timers, Bound, Reason, Run,
+    Bound, Reason, Run, calls, classic, disk, finished, grpc, ownership, replicas, sending, timers,
 };
 
 /// The location of the copy of a message that is relevant to a consumer group.

@@ -54,7 +54,7 @@ pub(crate) use ownership::first_unfinished;
 pub use reason::{Bound, Reason};
 pub use refinement::Refinement;
 pub use replicas::FailoverObstacle;
-pub use resolve::{resolve_later_subject, resolve_subject, Counted, ResolveError};
+pub use resolve::{Counted, ResolveError, resolve_later_subject, resolve_subject};
 pub use rule::{Constant, Rule};
 pub use secondary_reasons::SecondaryReason;
 pub use states::{GroupState, LevelState, LockState, QueueState, WorkState};

@@ -15,7 +15,7 @@ use lockstep_sim::rules::allocate::averagely;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 
-use super::{broadcasting, replicas, Run};
+use super::{Run, broadcasting, replicas};
 
 /// Returns the consumer groups that subscribe to a topic, directly or through a member.
 pub(crate) fn readers(world: &World, topic: TopicId) -> Vec<GroupId> {

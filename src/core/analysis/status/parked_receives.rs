@@ -9,7 +9,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_sim::world::World;
 
-use super::{message, ownership, Reason, Run};
+use super::{Reason, Run, message, ownership};
 
 /// A receive that a broker is holding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

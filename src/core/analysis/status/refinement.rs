@@ -12,8 +12,8 @@ use lockstep_sim::runtime::names::TopicUse;
 
 use super::parked_receives::parked_elsewhere;
 use super::{
-    calls, finished, message, ownership, replicas, resets, start_offset, transactions, Doing,
-    FailoverObstacle, Longer, Reason, Run,
+    Doing, FailoverObstacle, Longer, Reason, Run, calls, finished, message, ownership, replicas,
+    resets, start_offset, transactions,
 };
 use crate::index::Category;
 
@@ -123,7 +123,7 @@ fn of_consumer(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refinement> 
     let invisible = match message::reason(run, msg, Some(group)) {
         Reason::Handled { attempt: ..=1, .. }
         | Reason::Behind { doing: Doing::Handled { .. }, .. } => {
-            return idle_threads(run, queue, group)
+            return idle_threads(run, queue, group);
         }
         Reason::Invisible { .. } => msg,
         Reason::BehindInvisible { head, .. } => head,

@@ -7,8 +7,8 @@ use lockstep_sim::nodes::broker::Broker;
 use lockstep_sim::protocol::fact::{Fact, Loss};
 use lockstep_sim::world::World;
 
-use super::refinement::{history, Refined};
-use super::{message, ownership, Doing, Reason, Refinement, Run};
+use super::refinement::{Refined, history};
+use super::{Doing, Reason, Refinement, Run, message, ownership};
 
 /// A reason why a consumer group does not continue from a slave.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
 use lockstep_sim::protocol::fact::{Fact, ResetHow, StopKind};
 
-use super::{ownership, Reason, Run};
+use super::{Reason, Run, ownership};
 use crate::index::Category;
 
 /// The outcome of an offset reset.

@@ -1,13 +1,13 @@
 //! Resolves names typed on the command line or in a search box to subjects that can be explained.
 
-use lockstep_scenario::{nearest, NameKind};
+use lockstep_scenario::{NameKind, nearest};
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
-use super::{ownership, timers, About, Run};
+use super::{About, Run, ownership, timers};
 use crate::index::FactIndex;
 
 /// The reason why a query matches no subject.

@@ -5,7 +5,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::Fact;
 
-use super::{message, Run};
+use super::{Run, message};
 
 /// Returns the message that last suspended the queue of `msg` (possibly `msg` itself), and the fact
 /// index.

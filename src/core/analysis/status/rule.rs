@@ -1,7 +1,7 @@
 //! The RocketMQ rules behind each reason, with their constants and source locations.
 
 use lockstep_sim::base::ids::{ClientId, GroupId};
-use lockstep_sim::model::{Version, NEVER, PULL_DELAY_WHEN_PAUSED_MS};
+use lockstep_sim::model::{NEVER, PULL_DELAY_WHEN_PAUSED_MS, Version};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::Loss;
 use lockstep_sim::protocol::pop::GrpcKind;

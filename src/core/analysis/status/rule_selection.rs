@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
-use super::{ownership, Bound, Doing, Reason, Refusing, Rule, Run, SkippedBy};
+use super::{Bound, Doing, Reason, Refusing, Rule, Run, SkippedBy, ownership};
 
 /// Returns `pushed` for a gRPC push consumer, or the loop rule for a `SimpleConsumer`.
 fn at_consumer(run: &Run<'_>, client: ClientId, pushed: Rule) -> Rule {

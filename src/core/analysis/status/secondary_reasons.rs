@@ -5,8 +5,8 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::pop_packet::Act;
 
 use super::{
-    calls, classic, grpc, message, ownership, rule_selection, Constant, Core, Headline, Reason,
-    Rule, Run,
+    Constant, Core, Headline, Reason, Rule, Run, calls, classic, grpc, message, ownership,
+    rule_selection,
 };
 
 /// An additional reason, with its rule.

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::fact::{Decision, Fact, RequestKind, SendFailure};
 use lockstep_sim::protocol::pop_packet::PopPacket;
 use lockstep_sim::world::World;
 
-use super::{faults, transactions, Reason, Run};
+use super::{Reason, Run, faults, transactions};
 
 /// Returns the reason for a message that is not stored in any queue.
 pub(crate) fn nowhere(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reason {
@@ -35,7 +35,7 @@ pub(crate) fn nowhere(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reas
             }
             Fact::SentNowhere { group: of, .. } if Some(of) == group => return Reason::SentNowhere,
             Fact::BroadcastDropped { group: of, .. } if Some(of) == group => {
-                return Reason::BroadcastDropped
+                return Reason::BroadcastDropped;
             }
             Fact::MessageLost { loss, .. } => return Reason::Lost { loss },
             Fact::WheelGaveUp { .. } => return Reason::WheelGaveUp,

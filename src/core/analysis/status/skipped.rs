@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::{Fact, FilterSide};
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::finished::last_touch;
-use super::{config_history, ownership, resets, Run, SkippedBy};
+use super::{Run, SkippedBy, config_history, ownership, resets};
 use crate::index::Category;
 
 /// Returns the cause of a consumer offset moving past a record.

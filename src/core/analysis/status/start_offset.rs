@@ -9,8 +9,8 @@ use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
 
-use super::refinement::Refinement;
 use super::Run;
+use super::refinement::Refinement;
 
 /// Returns the first message that a group got or passed over against the start that it had asked for.
 pub(crate) fn ignored(run: &Run<'_>, group: GroupId) -> Option<(MsgId, Refinement)> {

@@ -5,8 +5,8 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::Fact;
 
 use super::{
-    entity_states, message, timers, Core, GroupState, LevelState, LockState, QueueState, Reason,
-    Run, WorkState,
+    Core, GroupState, LevelState, LockState, QueueState, Reason, Run, WorkState, entity_states,
+    message, timers,
 };
 
 /// The subject of an explanation.

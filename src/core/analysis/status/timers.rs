@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lockstep_sim::nodes::broker::Broker;
 
-use super::{disk, LevelState, Reason, Run};
+use super::{LevelState, Reason, Run, disk};
 
 /// Returns the number of levels in a broker's running delay table. Only these have a delivery task.
 pub(crate) fn levels(broker: &Broker) -> u8 {

@@ -6,7 +6,7 @@ use lockstep_sim::nodes::broker::Broker;
 use lockstep_sim::protocol::fact::{Decision, Fact};
 use lockstep_sim::protocol::pop::PopFact;
 
-use super::{faults, Run};
+use super::{Run, faults};
 
 /// The reason why a transaction decision had no effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -5,7 +5,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
-use super::{message, ownership, About, Core, Run};
+use super::{About, Core, Run, message, ownership};
 use crate::status::ownership::is_scripted;
 
 /// An amount with its unit.

@@ -2,7 +2,7 @@
 //!
 //! A trial is a pure function of its number, so callers may divide the numbers among threads.
 
-use lockstep_scenario::{load, Parameter, SetupError, Varied};
+use lockstep_scenario::{Parameter, SetupError, Varied, load};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;

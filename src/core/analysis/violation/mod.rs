@@ -6,11 +6,11 @@ mod root_cause;
 pub(crate) mod storage_order;
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
-use lockstep_sim::monitor::invariants::{second_call, Violation, ViolationKind};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind, second_call};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
-pub use report::{violation_report, ViolationReport};
+pub use report::{ViolationReport, violation_report};
 use root_cause::find_root_cause;
 
 use crate::index::Category;
@@ -163,9 +163,10 @@ pub(crate) fn evidence(run: &Run<'_>, explanation: &ViolationExplanation) -> Vec
     evidence.extend(before.or_else(after));
     let (first, second) = (stored(run, earlier, end), stored(run, explanation.later, end));
     if let (Some((first, of_first)), Some((second, of_second))) = (first, second)
-        && (of_first != of_second || before.or_else(after).is_none()) {
-            evidence.extend([first, second]);
-        }
+        && (of_first != of_second || before.or_else(after).is_none())
+    {
+        evidence.extend([first, second]);
+    }
     evidence
 }
 

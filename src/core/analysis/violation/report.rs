@@ -9,10 +9,10 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 
-use super::{chain, explain, find_root_cause, first_begun, stored, RootCause};
+use super::{RootCause, chain, explain, find_root_cause, first_begun, stored};
 use crate::cause::Cause;
 use crate::index::FactIndex;
-use crate::status::{ownership, rule_selection, CausalFact, Rule, Run};
+use crate::status::{CausalFact, Rule, Run, ownership, rule_selection};
 
 /// A guarantee violation with its causes.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,10 +8,10 @@ use lockstep_sim::protocol::command::{Command, Selector};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
 
-use super::{added, last, place_in_queue, started, stored, until, RootCause};
+use super::{RootCause, added, last, place_in_queue, started, stored, until};
 use crate::command_index::CommandKey;
 use crate::index::Category;
-use crate::status::{config_history, resets, Run};
+use crate::status::{Run, config_history, resets};
 
 /// Returns why `later` started before `earlier` was finished, and the index of the fact
 /// responsible; `None` if the facts show no cause.

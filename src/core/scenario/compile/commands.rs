@@ -6,16 +6,16 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::{Model, Version};
 use lockstep_sim::protocol::command::{
-    Command, GroupSetting, HandlerRule, Subscription, MAX_TIME_MS,
+    Command, GroupSetting, HandlerRule, MAX_TIME_MS, Subscription,
 };
 use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
 use lockstep_sim::protocol::property::Property;
 use lockstep_sim::world::capacity::Capacity;
 
 use super::properties::check_client_kinds;
-use super::queues::{resolve_queue_counts, Deferred, Entry};
+use super::queues::{Deferred, Entry, resolve_queue_counts};
 use super::restart::PlannedRestart;
-use super::scope::{Scope, DEFAULT_QUEUES};
+use super::scope::{DEFAULT_QUEUES, Scope};
 use crate::diagnostic::Diagnostic;
 use crate::program::Planned;
 use crate::syntax::action::{Action, ProducerOptions, Reads};

@@ -5,7 +5,7 @@ use super::scope::Scope;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::focus::Focus;
 use crate::syntax::ast::{LessonLine, LineKind, Scenario, Statement};
-use crate::syntax::show::{Show, SHOW};
+use crate::syntax::show::{SHOW, Show};
 use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Name, Spanned};
 

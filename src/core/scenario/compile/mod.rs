@@ -36,7 +36,7 @@ use crate::syntax::lex::lex;
 use crate::syntax::names::Declared;
 use crate::syntax::parse::parse;
 use crate::syntax::prose::first_word;
-use crate::syntax::span::{split, Name, Span};
+use crate::syntax::span::{Name, Span, split};
 use crate::syntax::value::label_range;
 
 /// Time for which a run continues after the latest time in its scenario, or after later activity.

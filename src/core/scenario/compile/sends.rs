@@ -77,11 +77,12 @@ impl Commands<'_> {
         let name = self.needs(s, NameKind::Producer, producer);
         let topic = topic.map(|topic| self.needs(s, NameKind::Topic, topic));
         if topic.is_none()
-            && let Err(count) = self.scope.topic_of(&name) {
-                let form = "to TOPIC";
-                let problem = DiagnosticKind::WhichOne { kind: NameKind::Topic, count, form };
-                s.problems.push(Diagnostic::new(producer.span, problem));
-            }
+            && let Err(count) = self.scope.topic_of(&name)
+        {
+            let form = "to TOPIC";
+            let problem = DiagnosticKind::WhichOne { kind: NameKind::Topic, count, form };
+            s.problems.push(Diagnostic::new(producer.span, problem));
+        }
         (name, topic)
     }
 

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use crate::diagnostic::{DiagnosticKind, Expected};
 use crate::syntax::ast::{Scenario, Statement};
-use crate::syntax::display::{display, subject_colon, Keyword};
+use crate::syntax::display::{Keyword, display, subject_colon};
 use crate::syntax::grammar::{GRAMMAR, PRESENTATION_SYNTAX};
 use crate::syntax::lex::{is_blank, lex};
 use crate::syntax::names::Declared;
 use crate::syntax::parse::parse;
-use crate::syntax::prose::{first_word, lex_statement, PROSE};
+use crate::syntax::prose::{PROSE, first_word, lex_statement};
 use crate::syntax::show::{is_show, show};
-use crate::syntax::span::{split, SourceLine, Span};
+use crate::syntax::span::{SourceLine, Span, split};
 use crate::syntax::statement::expected_at;
 use crate::syntax::value::label_range;
 

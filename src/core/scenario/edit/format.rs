@@ -1,14 +1,14 @@
 //! Source formatter: aligns columns.
 
 use crate::input::normalize;
-use crate::syntax::annotation::{after_keyword, code_line, code_margin, CODE};
+use crate::syntax::annotation::{CODE, after_keyword, code_line, code_margin};
 use crate::syntax::ast::{LessonLine, Line, LineKind, Scenario, Statement};
-use crate::syntax::display::subject_colon;
 use crate::syntax::display::Keyword;
-use crate::syntax::lex::{is_blank, lex, Lexed, TokenKind};
+use crate::syntax::display::subject_colon;
+use crate::syntax::lex::{Lexed, TokenKind, is_blank, lex};
 use crate::syntax::parse::parse;
 use crate::syntax::prose::{
-    first_word, lex_statement, question, when_start, width, PROSE, QUESTION_END,
+    PROSE, QUESTION_END, first_word, lex_statement, question, when_start, width,
 };
 
 /// Minimum width of the first column: the length of the longest keywords.

@@ -10,8 +10,8 @@ use super::format::format;
 use crate::compile::load;
 use crate::input::normalize;
 use crate::syntax::ast::{LessonLine, Line, LineKind};
-use crate::syntax::parse::{parse, LINE_MAX};
-use crate::syntax::prose::{first_word, PROSE};
+use crate::syntax::parse::{LINE_MAX, parse};
+use crate::syntax::prose::{PROSE, first_word};
 
 /// The reason why a hint does not describe an edit of the source. It is written for the lesson's
 /// author, in English.

@@ -84,8 +84,7 @@ mod tests {
         with_injected_commands(text, &run)
     }
 
-    const HEAD: &str =
-        "topic orders FIFO 1 queue\ngroup billing reads orders orderly\nproducer p1\n\
+    const HEAD: &str = "topic orders FIFO 1 queue\ngroup billing reads orders orderly\nproducer p1\n\
                         consumer c1 in billing\n";
 
     #[test]

@@ -1,9 +1,9 @@
 //! Maps a command to its source line and to all commands compiled from that line, so that a
 //! suggested fix can replace the whole line.
 
+use crate::Program;
 use crate::input::with_line_feeds;
 use crate::syntax::lex::comment_start;
-use crate::Program;
 
 /// A source line and the commands compiled from it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -36,11 +36,7 @@ pub enum State {
 
 impl State {
     fn of(holds: bool) -> Self {
-        if holds {
-            State::Holds
-        } else {
-            State::Fails
-        }
+        if holds { State::Holds } else { State::Fails }
     }
 
     /// Returns the logical negation.

@@ -2,9 +2,9 @@
 
 use lockstep_sim::base::ids::Ms;
 
+use super::State;
 use super::evidence::Evidence;
 use super::lookup::Lookup;
-use super::State;
 use crate::syntax::condition::{Moment, Times, When};
 
 /// A condition's time constraint, with event references resolved to fact indices.

@@ -1,7 +1,7 @@
 //! Detects the encoding of a file and decodes it.
 
-use super::line_breaks::without_lone_returns;
 use super::InputError;
+use super::line_breaks::without_lone_returns;
 
 /// An encoding other than UTF-8 that scenario files may have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

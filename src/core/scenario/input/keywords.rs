@@ -5,9 +5,9 @@ use std::sync::OnceLock;
 
 use super::characters::folded;
 use super::line::Respelled;
-use crate::syntax::allow::{control_word, ALLOW};
+use crate::syntax::allow::{ALLOW, control_word};
 use crate::syntax::annotation::ANNOTATIONS;
-use crate::syntax::display::{Keyword, CALLOUT_SUBJECTS};
+use crate::syntax::display::{CALLOUT_SUBJECTS, Keyword};
 use crate::syntax::form::{self, Elem};
 use crate::syntax::grammar::{Grammar, RULES};
 use crate::syntax::lex::is_blank;

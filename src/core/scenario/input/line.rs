@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::syntax::lex::{lex, TokenKind};
+use crate::syntax::lex::{TokenKind, lex};
 use crate::syntax::span::SourceLine;
 
 /// Keywords that are followed by a value chosen by the user, which is never respelled as syntax.

@@ -17,7 +17,7 @@ use std::borrow::Cow;
 #[cfg(not(target_arch = "wasm32"))]
 pub use decode::decode;
 pub(crate) use decode::is_read_as_gbk;
-pub use decode::{decode_with, Encoding};
+pub use decode::{Encoding, decode_with};
 pub(crate) use keywords::{heads, is_keyword};
 use line::Respelled;
 pub(crate) use line_breaks::with_line_feeds;
@@ -28,13 +28,13 @@ use crate::compile::load_canonical;
 use crate::diagnostic::Fix;
 use crate::syntax::allow::is_allow;
 use crate::syntax::annotation::after_keyword;
-use crate::syntax::display::{subject_colon, Keyword};
+use crate::syntax::display::{Keyword, subject_colon};
 use crate::syntax::lex::{content_end, lex};
 use crate::syntax::names::Declared;
 use crate::syntax::parse::{block, is_fence, too_large};
-use crate::syntax::prose::{first_word, when_start, PROSE};
+use crate::syntax::prose::{PROSE, first_word, when_start};
 use crate::syntax::show::is_show;
-use crate::syntax::span::{split, SourceLine, Span};
+use crate::syntax::span::{SourceLine, Span, split};
 
 /// The reason why a file cannot be read as a scenario at all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

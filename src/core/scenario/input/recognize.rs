@@ -3,7 +3,7 @@
 use super::{InputError, Normalized};
 use crate::syntax::ast::LineKind;
 use crate::syntax::lex::is_blank;
-use crate::syntax::parse::{parse, Parsed};
+use crate::syntax::parse::{Parsed, parse};
 
 /// Checks that a text is meant to be a scenario, so that a configuration file or a log gets one
 /// message instead of an error for every line.

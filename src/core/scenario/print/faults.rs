@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
 use lockstep_sim::protocol::property::Property;
 
-use crate::syntax::keywords::{word_of, PACKETS, REQUESTS, SDKS};
+use crate::syntax::keywords::{PACKETS, REQUESTS, SDKS, word_of};
 use crate::syntax::lex::quote;
 use crate::syntax::names::BROKER;
 use crate::syntax::value::write_time;

@@ -10,7 +10,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRule, Label};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::{PopCommand, PopSetting};
-pub use statement::{print_rolling_restart, CommandStatement};
+pub use statement::{CommandStatement, print_rolling_restart};
 
 use crate::syntax::lex::quote;
 use crate::syntax::value::write_time;

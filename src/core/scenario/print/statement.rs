@@ -77,11 +77,7 @@ impl<'a> CommandStatement<'a> {
                     }
                     _ => sentence(command),
                 };
-                if at_ms == 0 {
-                    declaration
-                } else {
-                    format!("at {at} {declaration}")
-                }
+                if at_ms == 0 { declaration } else { format!("at {at} {declaration}") }
             }
             _ => say_behind(journal, at_ms, command),
         };

@@ -1,7 +1,7 @@
 //! The value of a `set` statement. It is written as in RocketMQ's configuration or as a duration,
 //! and held in the unit of the model's field.
 
-use lockstep_sim::model::{Constant, Unit, CONSTANTS, CONSTANT_MAX, NEVER};
+use lockstep_sim::model::{CONSTANT_MAX, CONSTANTS, Constant, NEVER, Unit};
 use lockstep_sim::protocol::property::{PropertyKind, Values};
 
 use super::parse_values::integer;

@@ -3,7 +3,7 @@
 
 use lockstep_sim::protocol::command::Label;
 
-use super::allow::{allow, ALLOW};
+use super::allow::{ALLOW, allow};
 use super::annotation::after_keyword;
 use super::cursor::Cursor;
 use super::lex::{content_end, is_blank, lex};

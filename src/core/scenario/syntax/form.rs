@@ -10,7 +10,7 @@ use winnow::error::EmptyError;
 use winnow::prelude::*;
 use winnow::token::take_while;
 
-use super::slot::{slot, SlotRow};
+use super::slot::{SlotRow, slot};
 
 /// One element of a form.
 #[derive(Clone, Debug)]
@@ -65,11 +65,7 @@ fn elem(input: &mut &'static str) -> ParseResult<Elem> {
         delimited('(', choice, ')').map(Elem::Choice),
         (delimited('[', choice, ']'), opt('*')).map(|(mut ways, star)| {
             let inner = if ways.len() == 1 { ways.remove(0) } else { vec![Elem::Choice(ways)] };
-            if star.is_some() {
-                Elem::Many(inner)
-            } else {
-                Elem::Optional(inner)
-            }
+            if star.is_some() { Elem::Many(inner) } else { Elem::Optional(inner) }
         }),
         name.map(Elem::Word),
     ))

@@ -171,11 +171,7 @@ impl Matcher<'_> {
             }
             Elem::Choice(ways) => {
                 let fits = ways.iter().any(|way| self.attempt(way, input, caps).is_ok());
-                if fits {
-                    Ok(())
-                } else {
-                    Err(EmptyError)
-                }
+                if fits { Ok(()) } else { Err(EmptyError) }
             }
             Elem::Options { sets, needed } => self.options(sets, *needed, input, caps),
         }

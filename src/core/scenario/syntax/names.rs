@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::lex::{lex, Token};
+use super::lex::{Token, lex};
 use super::prose::is_prose;
 use super::slot::NameKind;
 use super::span::SourceLine;

@@ -57,8 +57,7 @@ struct Phrases {
 const PHRASES: [Phrases; 9] = [
     Phrases {
         feature: NotModelled::Replication,
-        phrases:
-            "promote promotes promoted promotion demote demoted elect elects elected election \
+        phrases: "promote promotes promoted promotion demote demoted elect elects elected election \
             leader become becomes takesover takeover failsover failover switch switches \
             switchover make ismaster asmaster replaces",
         subjects: "broker master slave",

@@ -1,14 +1,14 @@
 //! Parser entry point: preserves every line and reports every syntax error.
 
 use super::allow::is_allow;
-use super::annotation::{after_keyword, ANNOTATIONS, CODE, KEYWORDS, PRACTICE};
+use super::annotation::{ANNOTATIONS, CODE, KEYWORDS, PRACTICE, after_keyword};
 use super::ast::{LessonLine, Line, LineKind, Scenario, Statement};
-use super::display::{display, translation, Keyword};
+use super::display::{Keyword, display, translation};
 use super::lex::{content_end, is_blank};
 use super::names::Declared;
-use super::prose::{content, first_word, is_prose, join, lex_statement, question, PROSE};
+use super::prose::{PROSE, content, first_word, is_prose, join, lex_statement, question};
 use super::show::{is_show, show};
-use super::span::{split, Eol, SourceLine, Span, Spanned};
+use super::span::{Eol, SourceLine, Span, Spanned, split};
 use super::statement::{captures, statement};
 use super::value::label_range;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};

@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::Ms;
 
 use super::ast::{Question, Statement};
-use super::lex::{content_end, ends_word, is_blank, lex, Lexed};
+use super::lex::{Lexed, content_end, ends_word, is_blank, lex};
 use super::span::Span;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 

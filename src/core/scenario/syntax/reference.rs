@@ -1,14 +1,14 @@
 //! Generates the language reference from the parser's grammar tables.
 
-use lockstep_sim::model::{Model, Unit, Version, CONSTANTS, GRPC_CLIENT};
+use lockstep_sim::model::{CONSTANTS, GRPC_CLIENT, Model, Unit, Version};
 
 use super::constant::write_constant;
 use super::events::{
-    EventRow, CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
+    CLIENT_EVENTS, EventRow, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
 };
 use super::form::shown;
-use super::grammar::{Section, GRAMMAR, PRESENTATION_SYNTAX};
-use super::slot::{SlotRow, SLOTS};
+use super::grammar::{GRAMMAR, PRESENTATION_SYNTAX, Section};
+use super::slot::{SLOTS, SlotRow};
 
 /// Returns the language reference as Markdown.
 pub fn reference() -> String {

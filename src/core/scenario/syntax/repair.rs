@@ -3,9 +3,9 @@
 
 use std::ops::Range;
 
-use super::lex::{is_integer, starts_with_digit, Token, TokenKind};
+use super::lex::{Token, TokenKind, is_integer, starts_with_digit};
 use super::matcher::Matcher;
-use super::slot::{slot, Reader};
+use super::slot::{Reader, slot};
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
 use crate::input::characters::trim_punctuation;
 

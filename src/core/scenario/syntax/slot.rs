@@ -3,9 +3,9 @@
 use lockstep_sim::model::ALIASES;
 
 use super::events::{
-    EventRow, CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
+    CLIENT_EVENTS, EventRow, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
 };
-use super::keywords::{code_names, words, PACKETS, REQUESTS, SDKS};
+use super::keywords::{PACKETS, REQUESTS, SDKS, code_names, words};
 
 /// The kind of entity that a name refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -9,10 +9,10 @@ use super::ast::Statement;
 use super::captures::{Capture, Captures, Value};
 use super::condition::Condition;
 use super::grammar::{Compiled, Grammar, Make};
-use super::lex::{content_end, is_blank, lex, Lexed, Token, TokenKind};
+use super::lex::{Lexed, Token, TokenKind, content_end, is_blank, lex};
 use super::matcher::{Matcher, Misses, Step, Tokens};
 use super::names::Declared;
-use super::prose::{ask, content, first_word, join, lex_statement, when_start, PROSE};
+use super::prose::{PROSE, ask, content, first_word, join, lex_statement, when_start};
 use super::repair::repair;
 use super::slot::slot;
 use super::span::{SourceLine, Span, Spanned};
@@ -29,9 +29,10 @@ pub(crate) fn statement(
 ) -> Result<Box<Statement>, Box<Diagnostic>> {
     let lexed = lex_statement(place.text);
     if let Some(open) = lexed.tokens.iter().find(|t| t.kind == TokenKind::Unclosed)
-        && !PROSE.contains(&first_word(place.text)) {
-            return Err(syntax_error::invalid_string(place, open));
-        }
+        && !PROSE.contains(&first_word(place.text))
+    {
+        return Err(syntax_error::invalid_string(place, open));
+    }
     let mut line = LineReader::new(place, declared, &lexed);
     let mut input = TokenSlice::new(&lexed.tokens);
     let joined =
@@ -121,11 +122,7 @@ pub(crate) fn expected_at(place: SourceLine<'_>, declared: &Declared) -> Vec<Exp
     let mut input = TokenSlice::new(&lexed.tokens);
     let _ = line.read(&mut input);
     let misses = line.reading.misses;
-    if misses.position == lexed.tokens.len() {
-        misses.expected
-    } else {
-        Vec::new()
-    }
+    if misses.position == lexed.tokens.len() { misses.expected } else { Vec::new() }
 }
 
 /// The parse result of a line. Quiz questions and goals need a second parsing step.

@@ -6,7 +6,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use super::lex::{Token, TokenKind};
 use super::matcher::Matcher;
 use super::nearest::nearest;
-use super::not_modelled::{asks_for_feature, is_setting, NotModelled};
+use super::not_modelled::{NotModelled, asks_for_feature, is_setting};
 use super::slot::{NameKind, Reader};
 use super::span::SourceLine;
 use super::{constant, value};

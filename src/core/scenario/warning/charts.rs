@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::Ms;
 
-use super::{lines, whole, Warning, WarningKind};
+use super::{Warning, WarningKind, lines, whole};
 use crate::program::Program;
 use crate::syntax::ast::Scenario;
 use crate::syntax::show::is_show;

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::{Warning, WarningKind};
-use crate::expect::{evaluate, Evidence, State};
+use crate::expect::{Evidence, State, evaluate};
 use crate::program::Program;
 use crate::run_end::has_open_outcome;
 use crate::syntax::condition::{Condition, Moment, Term, Times, When, Who};

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Label;
 
-use super::{actions, whole, Warning, WarningKind};
+use super::{Warning, WarningKind, actions, whole};
 use crate::expect::{Evidence, Lookup};
 use crate::program::Program;
 use crate::syntax::action::{Action, Reads};

@@ -7,12 +7,12 @@ use lockstep_sim::protocol::command::GroupSetting;
 use lockstep_sim::protocol::pop::PopSetting;
 use lockstep_sim::protocol::property::PropertyKind;
 
-use super::{actions, Warning, WarningKind};
+use super::{Warning, WarningKind, actions};
 use crate::input::with_line_feeds;
 use crate::syntax::action::{Action, ConsumerKind};
 use crate::syntax::ast::Scenario;
 use crate::syntax::lex::lex;
-use crate::syntax::span::{split, Spanned};
+use crate::syntax::span::{Spanned, split};
 
 /// Reports group options that belong to a client stack which none of the group's consumers uses
 /// or to another kind of listener, and `retry-max-times -1`.

@@ -1,6 +1,6 @@
 //! The warning about a question whose `||` may be a tag expression.
 
-use super::{lines, Warning, WarningKind};
+use super::{Warning, WarningKind, lines};
 use crate::syntax::ast::{LineKind, Scenario, Statement};
 use crate::syntax::prose::QUESTION_END;
 

@@ -3,7 +3,7 @@
 use lockstep_sim::nodes::proxy::validate::type_name;
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
 
-use super::{actions, whole, Warning, WarningKind};
+use super::{Warning, WarningKind, actions, whole};
 use crate::expect::Evidence;
 use crate::program::Program;
 use crate::syntax::action::Action;
@@ -28,9 +28,10 @@ pub(super) fn check(scenario: &Scenario, program: &Program, run: &Evidence<'_>) 
             if let Fact::SendFailed {
                 msg, reason: SendFailure::TypeConflict { actual, .. }, ..
             } = record.fact
-                && Some(shared.message(msg).topic) == topic {
-                    rejected_types.push(actual);
-                }
+                && Some(shared.message(msg).topic) == topic
+            {
+                rejected_types.push(actual);
+            }
         }
 
         let sent = shared.messages.iter().filter(|message| Some(message.topic) == topic).count();

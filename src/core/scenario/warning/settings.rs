@@ -1,12 +1,12 @@
 //! Warnings about `model` and `set` statements whose effect differs from what they seem to say.
 
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::model::{Constant, Model, Unit, THREAD_MAX};
+use lockstep_sim::model::{Constant, Model, THREAD_MAX, Unit};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::property::{Property, PropertyKind};
 
-use super::{lines, Warning, WarningKind};
+use super::{Warning, WarningKind, lines};
 use crate::program::{Planned, Program};
 use crate::syntax::action::Action;
 use crate::syntax::ast::{LineKind, Scenario, Statement};

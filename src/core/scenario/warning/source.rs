@@ -1,6 +1,6 @@
 //! Warnings about lines that are read differently than they look.
 
-use super::{actions, lines, whole, Warning, WarningKind};
+use super::{Warning, WarningKind, actions, lines, whole};
 use crate::input::characters::is_invisible;
 use crate::input::line_breaks::is_soft_break;
 use crate::input::normalize;

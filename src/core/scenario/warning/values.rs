@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use lockstep_sim::protocol::command::Label;
 
-use super::{lines, Warning, WarningKind};
-use crate::input::characters::{folded, is_invisible, trim_punctuation};
+use super::{Warning, WarningKind, lines};
 use crate::input::Normalized;
+use crate::input::characters::{folded, is_invisible, trim_punctuation};
 use crate::syntax::ast::{LineKind, Scenario};
 use crate::syntax::captures::Value;
 use crate::syntax::names::Declared;

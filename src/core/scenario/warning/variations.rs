@@ -1,6 +1,6 @@
 //! The warning about a `variation` that tests no choice of its exercise.
 
-use super::{lines, whole, Warning, WarningKind};
+use super::{Warning, WarningKind, lines, whole};
 use crate::program::Program;
 use crate::syntax::ast::Scenario;
 use crate::syntax::display::Keyword;

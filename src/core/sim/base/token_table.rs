@@ -55,9 +55,10 @@ impl<T: HasToken> TokenTable<T> {
         if self.entries.len() <= INDEXED_ABOVE / 2 {
             self.positions.clear();
         } else if self.positions.remove(&token).is_some()
-            && let Some(moved) = self.entries.get(position) {
-                self.positions.insert(moved.token(), position as u32);
-            }
+            && let Some(moved) = self.entries.get(position)
+        {
+            self.positions.insert(moved.token(), position as u32);
+        }
         Some(entry)
     }
 

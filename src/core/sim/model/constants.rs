@@ -1,7 +1,7 @@
 //! The table of constants: each field of [`Model`] with its default in 5.3.3, its name and unit in
 //! RocketMQ, and its source class. Doc comments are also the text of the language reference.
 
-use super::{Blocking, Constant, Unit, Version, NEVER};
+use super::{Blocking, Constant, NEVER, Unit, Version};
 
 macro_rules! model {
     ($($(#[doc = $doc:literal])* $field:ident = $default:expr, $name:literal $unit:ident, $source:literal;)*) => {

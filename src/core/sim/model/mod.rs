@@ -7,8 +7,8 @@ mod overrides;
 mod releases;
 pub(crate) mod replication;
 
-pub use constants::{Model, CONSTANTS};
-pub use overrides::{Constant, NotSet, Unit, ALIASES, CONSTANT_MAX, THREAD_MAX};
+pub use constants::{CONSTANTS, Model};
+pub use overrides::{ALIASES, CONSTANT_MAX, Constant, NotSet, THREAD_MAX, Unit};
 pub use releases::GRPC_CLIENT;
 
 /// A release of RocketMQ: name server, broker, proxy and the 4.x (remoting) clients.

@@ -1,7 +1,7 @@
 //! Access to constants by name: units, legal ranges and overrides.
 
 use super::constants::MEANINGS;
-use super::{Model, Version, CONSTANTS, NEVER};
+use super::{CONSTANTS, Model, NEVER, Version};
 
 /// A named constant and its location in RocketMQ's source.
 pub struct Constant {

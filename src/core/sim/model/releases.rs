@@ -1,6 +1,6 @@
 //! The modelled releases and the differences between them.
 
-use super::{Blocking, Model, Version, CONSTANTS, NEVER};
+use super::{Blocking, CONSTANTS, Model, NEVER, Version};
 
 /// The modelled release series, oldest first, each as its first and last release.
 const SERIES: [(Version, Version); 11] = [

@@ -197,9 +197,10 @@ impl Checks {
                     _ => {}
                 }
                 if let Some(list) = self.handling.get_mut(&(group, queue))
-                    && let Some(place) = list.iter().position(|h| *h == (client, msg)) {
-                        list.remove(place);
-                    }
+                    && let Some(place) = list.iter().position(|h| *h == (client, msg))
+                {
+                    list.remove(place);
+                }
             }
             Fact::MessageAcknowledged { client, msg, .. } => {
                 self.on_acknowledged(world, reader(world, client), msg, is_grpc(world, client));
@@ -286,7 +287,7 @@ impl Checks {
     }
 
     fn on_reset(&mut self, group: GroupId, is_reset: impl Fn(MessageQueue) -> bool) {
-        for ((_, topic, series), track) in self.tracks.iter_mut().filter(|(of, _)| of.0 .0 == group)
+        for ((_, topic, series), track) in self.tracks.iter_mut().filter(|(of, _)| of.0.0 == group)
         {
             let Some(order) = self.stored.get(&(*topic, *series)) else { continue };
             if order.iter().any(|(_, queue)| queue.topic == *topic && is_reset(*queue)) {

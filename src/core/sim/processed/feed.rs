@@ -11,10 +11,10 @@ use crate::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
 use crate::runtime::names::TopicUse;
 use crate::world::World;
 
+use super::Mark;
 use super::order_key::{Placement, Stream, StreamOrder};
 use super::reader::{Known, Moved, Reader, ReaderId};
-use super::subscriptions::{matches, Subscriptions};
-use super::Mark;
+use super::subscriptions::{Subscriptions, matches};
 
 /// A message that has been stored in its topic.
 #[derive(Clone, Debug)]
@@ -197,15 +197,10 @@ impl Feed {
         if let Fact::MessagesPulled { client, queue, offset, .. }
         | Fact::PullHeld { client, queue, offset } = record.fact
             && world.shared.names.broadcasts(client)
-                && !self.pulled.iter().any(|of| (of.0, of.1) == (client, queue))
-            {
-                self.reader(reader_of(world, client)).pass(
-                    record,
-                    queue,
-                    offset,
-                    Moved::Positioned,
-                );
-            }
+            && !self.pulled.iter().any(|of| (of.0, of.1) == (client, queue))
+        {
+            self.reader(reader_of(world, client)).pass(record, queue, offset, Moved::Positioned);
+        }
         match record.fact {
             Fact::QueueAdded { client, queue, offset }
             | Fact::OffsetCorrected { client, queue, corrected: offset, .. } => {
@@ -272,9 +267,10 @@ impl Feed {
             PopFact::ActFailed { client, msg, act: ActKind::Ack, next_ms: None, .. } => {
                 self.on_ack_answered(world, record, client, msg);
                 if let Some(entry) = self.reader(reader_of(world, client)).entry_by(client, msg)
-                    && !entry.discarded.contains(&record.event) {
-                        entry.discarded = record.event..u32::MAX;
-                    }
+                    && !entry.discarded.contains(&record.event)
+                {
+                    entry.discarded = record.event..u32::MAX;
+                }
             }
             PopFact::DeadOnReceive { group, msg, .. } => {
                 self.reader((group, None)).dead_letter(record, msg);

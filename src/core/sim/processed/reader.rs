@@ -7,12 +7,12 @@ use crate::monitor::invariants::{Violation, ViolationKind};
 use crate::protocol::event::Subscribed;
 use crate::protocol::fact::FactRecord;
 
+use super::Mark;
 use super::disorder::{Disorder, Order};
 use super::feed::Stored;
 use super::order_key::{OrderKey, Stream};
 use super::queues::{Moment, Queues};
 use super::row_log::{Logged, RowLog};
-use super::Mark;
 
 /// A consumer group or, in broadcasting mode, one of its consumers.
 pub(super) type ReaderId = (GroupId, Option<ClientId>);

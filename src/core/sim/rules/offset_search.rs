@@ -75,11 +75,7 @@ fn nearest((min, max): (i64, i64), time_ms: Ms, store_ms: impl Fn(i64) -> Ms) ->
     }
     match (before, after) {
         (Some((left, left_ms)), Some((right, right_ms))) => {
-            if time_ms - left_ms > right_ms - time_ms {
-                right
-            } else {
-                left
-            }
+            if time_ms - left_ms > right_ms - time_ms { right } else { left }
         }
         (Some((only, _)), None) | (None, Some((only, _))) => only,
         (None, None) => 0,

@@ -153,10 +153,11 @@ impl Net {
         let arrival_ms = now_ms + self.latency_ms(from, to) + extra_ms;
         let fate = self.fate(from, to, &packet);
         if let Some((rpc, request)) = packet.request()
-            && (fate != Fate::Arrives || arrival_ms > rpc.deadline_ms) {
-                let event = Event::TimedOut { party: from, token: rpc.token, request };
-                agenda.schedule(noticed_ms(fate, now_ms, rpc), event);
-            }
+            && (fate != Fate::Arrives || arrival_ms > rpc.deadline_ms)
+        {
+            let event = Event::TimedOut { party: from, token: rpc.token, request };
+            agenda.schedule(noticed_ms(fate, now_ms, rpc), event);
+        }
         if fate != Fate::Arrives {
             facts.push(Fact::PacketLost { from, to });
             return;

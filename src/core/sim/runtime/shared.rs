@@ -14,7 +14,7 @@ use crate::protocol::event::{Event, Packet, Rpc, Subscribed};
 use crate::protocol::fact::{Fact, RequestKind};
 use crate::protocol::message::Message;
 use crate::protocol::property::WHOLE_SHARE;
-use crate::rules::message_type::{message_type, Properties, TopicType};
+use crate::rules::message_type::{Properties, TopicType, message_type};
 use crate::runtime::agenda::Agenda;
 use crate::runtime::name_server::NameServer;
 use crate::runtime::names::{Group, Names, Topic, TopicUse};

@@ -327,9 +327,10 @@ impl Session {
         let rewind_snapshot = self.rewind_snapshot.iter().filter(|world| world.event() <= target);
         let known = rewind_snapshot.map(Rc::as_ref).chain([self.snapshots.latest_at(target)]);
         if let Some(snapshot) = known.max_by_key(|world| world.event())
-            && (current > target || snapshot.event() > current) {
-                self.world = World::clone(snapshot);
-            }
+            && (current > target || snapshot.event() > current)
+        {
+            self.world = World::clone(snapshot);
+        }
         let steps_back = target < current && current - target <= REWIND_MARGIN_EVENTS;
         if steps_back && target - self.world.event() > 2 * REWIND_MARGIN_EVENTS {
             self.run_to(target - REWIND_MARGIN_EVENTS);

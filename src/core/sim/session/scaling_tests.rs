@@ -1,6 +1,6 @@
 //! Work and snapshot memory in runs with many queues, consumers or message groups.
 
-use super::{Session, MAX_SNAPSHOT_BYTES};
+use super::{MAX_SNAPSHOT_BYTES, Session};
 use crate::base::ids::Ms;
 use crate::base::listener::{ListenerKind, Outcome};
 use crate::base::work::steps_of;

@@ -1,6 +1,6 @@
 //! The snapshots of a run, limited in number and in memory.
 
-use super::{MAX_SNAPSHOTS, MAX_SNAPSHOT_BYTES, SNAPSHOT_INTERVAL};
+use super::{MAX_SNAPSHOT_BYTES, MAX_SNAPSHOTS, SNAPSHOT_INTERVAL};
 use crate::world::World;
 
 /// States at regular intervals, oldest first. The first is the state before any event.

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::commands::{in_range, unknown, Applied};
 use super::World;
+use super::commands::{Applied, in_range, unknown};
 use crate::base::ids::{BrokerId, Ms, Party, ProducerId, ProxyId};
 use crate::base::time::next_tick;
 use crate::nodes::broker::Broker;

@@ -11,14 +11,14 @@ use crate::nodes::consumer::process::Process;
 use crate::nodes::consumer::status::Status;
 use crate::nodes::producer::Producer;
 use crate::protocol::command::{
-    Command, GroupSetting, Load, MessageSpec, Refusal, Selector, Subscription, Unfit,
-    MAX_BODY_BYTES, MAX_TIME_MS,
+    Command, GroupSetting, Load, MAX_BODY_BYTES, MAX_TIME_MS, MessageSpec, Refusal, Selector,
+    Subscription, Unfit,
 };
 use crate::protocol::event::Subscribed;
 use crate::protocol::fact::{Fact, StopKind};
 use crate::rules::delay::DelayTable;
 use crate::rules::message_type::TopicType;
-use crate::runtime::names::{Group, Topic, TopicUse, MAX_SERIES, MAX_TOPICS};
+use crate::runtime::names::{Group, MAX_SERIES, MAX_TOPICS, Topic, TopicUse};
 use crate::runtime::net::DropRule;
 
 /// Maximum number of queues in a topic.
@@ -414,11 +414,7 @@ impl World {
             }
         }
         let name = || self.shared.group(id).name.clone();
-        if nobody {
-            Err(Refusal::NobodyToPause { group: name() })
-        } else {
-            Ok(())
-        }
+        if nobody { Err(Refusal::NobodyToPause { group: name() }) } else { Ok(()) }
     }
 
     /// Sets `retryQueueNums`. The retry topic's queue count is fixed when the group's first

@@ -1,7 +1,7 @@
 //! External changes to consumer processes: subscriptions and clocks.
 
-use super::commands::Applied;
 use super::World;
+use super::commands::Applied;
 use crate::base::ids::{ClientId, Ms};
 
 impl World {

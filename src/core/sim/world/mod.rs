@@ -14,16 +14,16 @@ pub mod subject;
 
 use std::rc::Rc;
 
+use crate::base::MAP_ENTRY_BYTES;
 use crate::base::hash::StableHasher;
 use crate::base::ids::{BrokerId, ClientId, Ms, Party, ProxyId};
-use crate::base::MAP_ENTRY_BYTES;
 use crate::model::Model;
 use crate::nodes::broker::Broker;
 use crate::nodes::consumer::process::Process;
 use crate::nodes::consumer::status::Status;
 use crate::nodes::producer::Producer;
 use crate::nodes::proxy::Proxy;
-use crate::protocol::command::{Command, Refusal, MAX_TIME_MS};
+use crate::protocol::command::{Command, MAX_TIME_MS, Refusal};
 use crate::protocol::event::{BrokerTimer, Event, Packet, ProducerTimer};
 use crate::protocol::fact::{Fact, FactRecord, StopKind};
 use crate::runtime::shared::Shared;

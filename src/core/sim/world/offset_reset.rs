@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::commands::{newer, unknown, Applied};
 use super::World;
+use super::commands::{Applied, newer, unknown};
 use crate::base::ids::{BrokerId, GroupId, MessageQueue, Party, TopicId};
 use crate::model::Version;
 use crate::nodes::broker::offsets::code;

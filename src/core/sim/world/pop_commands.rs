@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use super::commands::{check_messages, in_range, newer, unknown, Applied, MAX_CLIENTS};
 use super::World;
+use super::commands::{Applied, MAX_CLIENTS, check_messages, in_range, newer, unknown};
 use crate::base::ids::{ClientId, GroupId, MsgId, Party, ProxyId};
 use crate::model::Version;
 use crate::nodes::consumer::grpc::GrpcClient;
 use crate::nodes::consumer::process::Process;
 use crate::nodes::consumer::status::Status;
 use crate::nodes::proxy::Proxy;
-use crate::protocol::command::{GroupSetting, Label, Refusal, Selector, Unfit, MAX_TIME_MS};
+use crate::protocol::command::{GroupSetting, Label, MAX_TIME_MS, Refusal, Selector, Unfit};
 use crate::protocol::event::{ClientTimer, Event};
 use crate::protocol::pop::{
     Backoff, GrpcKind, PopCommand, PopSetting, ProducerSetting, SimpleMode,

@@ -1,8 +1,8 @@
 //! A run that stops at a limit reports the activity that used it up.
 
-use lockstep_analysis::limits::{limit_report, rejected_polls, Activity, LimitReport};
+use lockstep_analysis::limits::{Activity, LimitReport, limit_report, rejected_polls};
 use lockstep_scenario::{load, play};
-use lockstep_sim::session::{RunLimit, Session, MAX_EVENTS, MAX_FACTS, MAX_SCHEDULED_EVENTS};
+use lockstep_sim::session::{MAX_EVENTS, MAX_FACTS, MAX_SCHEDULED_EVENTS, RunLimit, Session};
 
 use crate::{numbered, session, setup};
 

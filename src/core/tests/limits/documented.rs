@@ -5,9 +5,9 @@ use std::path::Path;
 use lockstep_analysis::counterfactual::MAX_BRANCH_EVENTS;
 use lockstep_scenario::load;
 use lockstep_sim::monitor::tracker::MAX_BREACHES;
-use lockstep_sim::protocol::command::{Refusal, MAX_BODY_BYTES, MAX_TIME_MS};
+use lockstep_sim::protocol::command::{MAX_BODY_BYTES, MAX_TIME_MS, Refusal};
 use lockstep_sim::session::{
-    MAX_EVENTS, MAX_FACTS, MAX_SCHEDULED_EVENTS, MAX_SNAPSHOTS, MAX_SNAPSHOT_BYTES,
+    MAX_EVENTS, MAX_FACTS, MAX_SCHEDULED_EVENTS, MAX_SNAPSHOT_BYTES, MAX_SNAPSHOTS,
 };
 use lockstep_sim::world::capacity::Capacity;
 
@@ -59,7 +59,7 @@ fn scenario(row: &str, n: u64) -> String {
         // Four system topics, `orders`, and the two topics of `billing`.
         "Topics" => {
             return "topic orders FIFO\ngroup billing reads orders fifo\n".to_owned()
-                + &numbered("topic t# FIFO", n - 7)
+                + &numbered("topic t# FIFO", n - 7);
         }
         "Message groups" => {
             let over = |groups: u64| load(format!("1 message over {groups} groups"));

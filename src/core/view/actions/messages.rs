@@ -1,6 +1,6 @@
 //! Manual actions on messages, message groups and queues.
 
-use lockstep_analysis::explain::{lies_at, reason, Reason};
+use lockstep_analysis::explain::{Reason, lies_at, reason};
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, SeriesId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::process::Process;
@@ -9,7 +9,7 @@ use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule, ResetTarge
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::runtime::names::TopicUse;
 
-use super::{send, ActionCategory, ActionCollector};
+use super::{ActionCategory, ActionCollector, send};
 
 /// Listener duration of a slowed message.
 const SLOW_MS: Ms = 5_000;

@@ -14,7 +14,7 @@ use lockstep_sim::base::ids::{BrokerId, GroupId, Party, ProxyId};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
-pub use send::{next_of, Delay, Draft, DraftError, Field, MAX_AT_ONCE};
+pub use send::{Delay, Draft, DraftError, Field, MAX_AT_ONCE, next_of};
 
 /// The entity that an action applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

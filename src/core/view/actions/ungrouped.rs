@@ -4,8 +4,8 @@
 use lockstep_analysis::explain::Run;
 use lockstep_sim::protocol::command::Command;
 
-use super::route_preview::SeriesChoice;
 use super::Draft;
+use super::route_preview::SeriesChoice;
 
 impl Draft {
     /// Returns the commands that send the same messages without a message group, if the form is

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::{MessageQueue, Ms, SeriesId};
 use lockstep_sim::world::World;
 
 use super::ingest::Charts;
-use super::{Points, Waiting, MAX_WAITING};
+use super::{MAX_WAITING, Points, Waiting};
 
 impl Charts {
     /// Returns a lag at the start of the range, at the end of each closed bucket and at `now_ms`.

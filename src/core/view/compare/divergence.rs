@@ -1,13 +1,13 @@
 //! Detection and explanation of the first divergence between two runs.
 
-use lockstep_analysis::explain::{why, About, Headline, Reason, Run};
+use lockstep_analysis::explain::{About, Headline, Reason, Run, why};
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms};
 use lockstep_sim::protocol::fact::FactRecord;
 use lockstep_sim::protocol::participants::participants;
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_sim::world::subject::Subject;
 
 use super::strand::{Item, ItemKind, Key, Strand};
 use super::{Comparison, Side, TOLERANCE_MS};

@@ -30,7 +30,7 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::SendMode;
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::runtime::names::Names;
-pub use project::{project, Options};
+pub use project::{Options, project};
 pub use queue::{LockView, QueueView, SlotState, SlotView, StallCause};
 pub use row::{ConsumerState, ConsumerView, Idle, RowState, RowView};
 pub use token::{TokenLocation, TokenState, TokenView};

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms};
 use lockstep_sim::model::Blocking;
-use lockstep_sim::nodes::broker::pop::{Block, Flight, OrderInfo, OrderRules};
 use lockstep_sim::nodes::broker::Broker;
+use lockstep_sim::nodes::broker::pop::{Block, Flight, OrderInfo, OrderRules};
 use lockstep_sim::nodes::consumer::grpc::{GrpcClient, SequenceState};
 use lockstep_sim::nodes::consumer::status::Status;
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId};
-use lockstep_sim::nodes::producer::{selected_index, Producer, Sending};
+use lockstep_sim::nodes::producer::{Producer, Sending, selected_index};
 use lockstep_sim::protocol::command::{Command, Label, MessageSpec, Selector};
 use lockstep_sim::protocol::event::{Event, ProducerTimer};
 use lockstep_sim::protocol::pop::PopCommand;
@@ -12,8 +12,8 @@ use lockstep_sim::runtime::names::MessageGroup;
 
 use super::project::{Scene, Tokens};
 use super::{
-    hue, LoadView, NextSend, PortView, ProducerView, QueueView, Rule, ThreadView, TokenLocation,
-    TokenState,
+    LoadView, NextSend, PortView, ProducerView, QueueView, Rule, ThreadView, TokenLocation,
+    TokenState, hue,
 };
 use crate::known_queues::known_queues;
 

@@ -20,8 +20,8 @@ use super::producers::{ports, producers};
 use super::queues::queues;
 use super::shelf::{folded, halves, shelf, tray};
 use super::{
-    hue, BrokerView, ConsumerView, DiagramView, GroupView, Named, ProxyView, TokenLocation,
-    TokenState, TokenView, TopicView,
+    BrokerView, ConsumerView, DiagramView, GroupView, Named, ProxyView, TokenLocation, TokenState,
+    TokenView, TopicView, hue,
 };
 use crate::history::History;
 

@@ -14,8 +14,8 @@ use super::pop::{self, PopStates};
 use super::producers::is_stored;
 use super::project::{Scene, Tokens};
 use super::{
-    LockView, QueueView, RowState, SlotState, SlotView, StallCause, TokenLocation, TokenState,
-    STRIP_MS,
+    LockView, QueueView, RowState, STRIP_MS, SlotState, SlotView, StallCause, TokenLocation,
+    TokenState,
 };
 
 /// Number of consumed records that stay visible before the consumer offset.
@@ -242,11 +242,7 @@ impl<'a> SlotStates<'a> {
         } else if self.can_finish_out_of_order() && offset < pq.next_offset {
             return SlotState::Done;
         }
-        if self.is_blocked(offset) {
-            SlotState::Blocked
-        } else {
-            SlotState::Ready
-        }
+        if self.is_blocked(offset) { SlotState::Blocked } else { SlotState::Ready }
     }
 
     /// Whether messages can finish after an unfinished one, in which case the consumer offset does

@@ -74,7 +74,9 @@ fn any_topic_can_be_selected() {
     assert_eq!(other.queues.len(), 1);
     assert!(other.group.is_none() && other.consumers.is_empty(), "nobody reads it");
     // With several groups, the topic's subscriber is shown regardless of the selection.
-    let two = format!("{POISON}topic bills FIFO 2 queues\ngroup audit reads bills orderly\nconsumer a1 in audit\n");
+    let two = format!(
+        "{POISON}topic bills FIFO 2 queues\ngroup audit reads bills orderly\nconsumer a1 in audit\n"
+    );
     let bills = diagram_of(&two, 5_000, 8, Some("bills"));
     assert_eq!(bills.group.as_ref().map(|group| group.name.to_string()), Some("audit".into()));
     assert_eq!(bills.queues.len(), 2);

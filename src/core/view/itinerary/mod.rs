@@ -14,7 +14,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
-pub use waves::{is_movement, waves, waves_through_caches, waves_until_processed, Wave};
+pub use waves::{Wave, is_movement, waves, waves_through_caches, waves_until_processed};
 
 /// A stop on a message's path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 
-use super::{inner, legs, Ending, Leg, Station};
+use super::{Ending, Leg, Station, inner, legs};
 
 /// One animation step.
 #[derive(Clone, Debug, PartialEq, Eq)]

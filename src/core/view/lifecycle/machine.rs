@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Decision, Fact};
 use lockstep_sim::protocol::pop::PopFact;
-use lockstep_sim::runtime::names::{TopicUse, SCHEDULE_TOPIC, WHEEL_TOPIC};
+use lockstep_sim::runtime::names::{SCHEDULE_TOPIC, TopicUse, WHEEL_TOPIC};
 
 use super::signals::{Scope, Signal};
 use super::{State, Visit};

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 pub use ingest::Order;
-use ingest::{place, Location, StripEntry, Track};
+use ingest::{Location, StripEntry, Track, place};
 use links::{add_early_starts, cross, linked};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId, SeriesId, TopicId};
@@ -17,7 +17,7 @@ use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::runtime::shared::Shared;
 use lockstep_sim::world::World;
 
-use crate::diagram::{hue, Named};
+use crate::diagram::{Named, hue};
 
 /// The strips, from top to bottom.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::session::Session;
 
 use super::*;
-use crate::routing::{grow_scenario, Function};
+use crate::routing::{Function, grow_scenario};
 
 /// Returns the strips of a scenario's first consumer group at `at_ms`, with at most `messages` per
 /// group.

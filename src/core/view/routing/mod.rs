@@ -6,10 +6,10 @@ mod names;
 
 pub use grow::grow_scenario;
 use lockstep_sim::rules::routing::{
-    abs_hash, java_hash, modulo, moved, node_hash, proxy_queue, select_by_hash, selected,
-    sip_hash24, Moved, RoundRobin, Sdk, GUAVA_SIP_K0, GUAVA_SIP_K1,
+    GUAVA_SIP_K0, GUAVA_SIP_K1, Moved, RoundRobin, Sdk, abs_hash, java_hash, modulo, moved,
+    node_hash, proxy_queue, select_by_hash, selected, sip_hash24,
 };
-pub use names::{names, Names, NamesProblem};
+pub use names::{Names, NamesProblem, names};
 
 /// Maximum number of queues, as in the scenario language.
 pub const MAX_QUEUES: u32 = 1_024;

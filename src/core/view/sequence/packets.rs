@@ -76,11 +76,7 @@ pub(super) fn request(packet: &Packet, scope: Scope, row: &mut Row) -> Relevance
 }
 
 fn related(is_related: bool) -> Relevance {
-    if is_related {
-        Relevance::Related
-    } else {
-        Relevance::Unrelated
-    }
+    if is_related { Relevance::Related } else { Relevance::Unrelated }
 }
 
 /// Changes of membership explain what happens to a queue, but not to one message.

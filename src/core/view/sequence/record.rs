@@ -10,7 +10,7 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
 use super::packets::{self, Relevance};
-use super::{fold, Label, Line, Row, Scope};
+use super::{Label, Line, Row, Scope, fold};
 
 /// A row as it was recorded.
 #[derive(Clone, Copy, Debug)]

@@ -5,7 +5,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, FactRecord, GrantKind, StopKind};
 
 use super::gaps::Refusal;
-use super::{Bar, Mark, MarkKind, Pause, Row, Timeline, Timer, TimerKind, MAX_LEVELS};
+use super::{Bar, MAX_LEVELS, Mark, MarkKind, Pause, Row, Timeline, Timer, TimerKind};
 
 impl Timeline {
     pub(super) fn row(&mut self, queue: MessageQueue) -> &mut Row {

@@ -4,8 +4,8 @@
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
 
-use super::spans::{Span, OPEN_MS};
 use super::Bar;
+use super::spans::{OPEN_MS, Span};
 
 /// Display status of a listener call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

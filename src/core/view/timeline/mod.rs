@@ -19,7 +19,7 @@ mod window;
 pub use gaps::{GapCause, GapView};
 pub use merge::{BarView, Bit, Shade};
 pub(crate) use spans::Spans;
-pub use spans::{Life, Span, OPEN_MS};
+pub use spans::{Life, OPEN_MS, Span};
 pub use window::{BandView, PauseView, RowView, Window};
 
 /// Maximum number of stacked bars in a row; further ones share the last position.

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::{ClientId, Ms, MsgId, SeriesId};
 use super::merge::Merger;
 use super::spans::{Life, Span};
 use super::window::add_pause;
-use super::{BandView, Bar, Pause, PauseView, RowKey, RowView, Timeline, Window, MAX_LEVELS};
+use super::{BandView, Bar, MAX_LEVELS, Pause, PauseView, RowKey, RowView, Timeline, Window};
 
 /// A row under construction.
 struct RowBuilder<'a> {

@@ -29,11 +29,7 @@ impl Life {
 
     /// Returns the end time as known from the first `facts` facts.
     pub(crate) fn end_ms(&self, facts: u32) -> Ms {
-        if self.to_fact < facts {
-            self.to_ms
-        } else {
-            OPEN_MS
-        }
+        if self.to_fact < facts { self.to_ms } else { OPEN_MS }
     }
 }
 

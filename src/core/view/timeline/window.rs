@@ -3,8 +3,8 @@
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 
 use super::merge::{BarView, Bit, Merger};
-use super::spans::{Span, Spans, OPEN_MS};
-use super::{GapView, Pause, RowKey, Timeline, MAX_LEVELS};
+use super::spans::{OPEN_MS, Span, Spans};
+use super::{GapView, MAX_LEVELS, Pause, RowKey, Timeline};
 
 /// Parameters of the visible window.
 pub struct Window<'a> {

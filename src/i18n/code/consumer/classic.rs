@@ -6,7 +6,7 @@ use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::FromWhere;
 use lockstep_sim::protocol::property::Strategy;
 
-use super::{Member, Work, CLASS};
+use super::{CLASS, Member, Work};
 use crate::code::java::{self, indented, literal};
 use crate::code::setting::{Setting, WITH_AWAIT_TERMINATION};
 use crate::code::{Call, Line, Listing};

@@ -4,8 +4,8 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::pop::{PopCommand, SimpleMode};
 
-use super::{Member, Work, CLASS};
-use crate::code::java::{self, indented, literal, GRPC_CONFIGURATION, GRPC_PROVIDER};
+use super::{CLASS, Member, Work};
+use crate::code::java::{self, GRPC_CONFIGURATION, GRPC_PROVIDER, indented, literal};
 use crate::code::setting::Setting;
 use crate::code::{Call, Line, Listing};
 
@@ -185,11 +185,7 @@ impl Member<'_> {
     }
 
     fn hook(&self) -> &'static str {
-        if self.has_hook {
-            SHUTDOWN_HOOK
-        } else {
-            ""
-        }
+        if self.has_hook { SHUTDOWN_HOOK } else { "" }
     }
 
     fn push_listener(&self) -> Vec<Line> {

@@ -3,7 +3,7 @@
 mod classic;
 mod grpc;
 
-pub(super) use classic::{classic_listener, status_import, SHUTDOWN_HOOK};
+pub(super) use classic::{SHUTDOWN_HOOK, classic_listener, status_import};
 pub(super) use grpc::{duration, process_and_ack, receive};
 use lockstep_sim::base::ids::{ClientId, GroupId};
 use lockstep_sim::base::listener::Outcome;
@@ -27,11 +27,7 @@ pub(super) struct Work {
 
 impl Work {
     fn method(self) -> &'static str {
-        if self.is_idempotent {
-            "processOnce"
-        } else {
-            "process"
-        }
+        if self.is_idempotent { "processOnce" } else { "process" }
     }
 
     /// Returns the statements for a success inside a `try`, unless it lets exceptions pass.

@@ -14,14 +14,14 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Comparison, Differences, Side};
 
 use crate::platform::real_time;
-use crate::player::{session, Player};
+use crate::player::{Player, session};
 use crate::state::comparison::{ComparisonFrame, ComparisonOwner};
 use crate::state::frame::Frame;
 use crate::state::lesson::divergence::comparison_percent;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Notice};
 use crate::state::selected_violation::SelectedViolation;
-use crate::state::slice::{Slice, Status, EVENTS_PER_UNIT, SLICE_MS};
+use crate::state::slice::{EVENTS_PER_UNIT, SLICE_MS, Slice, Status};
 
 /// View state of the second run and cached comparison results.
 pub(crate) struct ComparisonState {

@@ -6,10 +6,10 @@ use lockstep_sim::monitor::tracker::Breach;
 use lockstep_view::compare::Side;
 
 use super::ComparisonState;
+use crate::app::Root;
 use crate::app::fetch::{fetch_comparison, fetch_lesson};
 use crate::app::link::{Entry, Link};
 use crate::app::slices::addressed;
-use crate::app::Root;
 use crate::player::SecondRun;
 use crate::state::actions::ActionMenu;
 use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};

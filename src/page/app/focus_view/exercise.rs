@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::app::link::Entry;
 use crate::app::Root;
+use crate::app::link::Entry;
 use crate::player::Exercise;
 use crate::state::lesson::stops::Stop;
 use crate::state::lesson::verdict::{Choice, ExerciseState};

@@ -8,8 +8,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::component::RootMsg;
 use super::Root;
+use super::component::RootMsg;
 use crate::i18n::Locale;
 use crate::platform::embed::is_embedded;
 use crate::platform::paint::Painter;

@@ -4,14 +4,14 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
 
+use crate::app::Root;
 use crate::app::component::RootMsg;
 use crate::app::link::Entry;
-use crate::app::Root;
 use crate::platform::embed::is_embedded;
 use crate::player::Exercise;
-use crate::state::lesson::catalogue::{next_of, LessonPosition};
+use crate::state::lesson::catalogue::{LessonPosition, next_of};
 use crate::state::lesson::resume::ResumePoint;
-use crate::state::lesson::stops::{locate, place, stops, Stop};
+use crate::state::lesson::stops::{Stop, locate, place, stops};
 use crate::state::lesson::verdict::Choice;
 use crate::state::msg::{Msg, Start};
 use crate::state::teaching::context::{Dialog, Request};
@@ -205,9 +205,10 @@ impl Root {
         };
         // A question that a slide has revealed is still open to the learner.
         if let Stop::Question(ask) = stop
-            && self.play.answers().is_skipped(ask) {
-                self.play.answers_mut().take_back(ask);
-            }
+            && self.play.answers().is_skipped(ask)
+        {
+            self.play.answers_mut().take_back(ask);
+        }
         if !stop.is_closing() || !self.has_diverged() {
             self.play.jump_to(at_ms);
         }

@@ -1,7 +1,7 @@
 //! The choice between the focus view and the workbench.
 
-use crate::app::link::{Entry, Link, PLAYGROUND};
 use crate::app::Root;
+use crate::app::link::{Entry, Link, PLAYGROUND};
 use crate::platform::embed::{is_embedded, option};
 use crate::platform::media::is_phone;
 use crate::platform::storage::{read, read_for_tab, write, write_for_tab};
@@ -22,11 +22,7 @@ fn linked_views() -> Vec<String> {
     let link = Link::written();
     let names = link.split(['#', '&']).filter_map(|part| part.strip_prefix("view="));
     let names: Vec<String> = names.map(str::to_owned).collect();
-    if names.is_empty() {
-        Vec::from_iter(option("view"))
-    } else {
-        names
-    }
+    if names.is_empty() { Vec::from_iter(option("view")) } else { names }
 }
 
 /// Whether the link or the embed asks for the playground.

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
 
-use crate::app::link::{Entry, Link};
 use crate::app::Root;
+use crate::app::link::{Entry, Link};
 use crate::i18n::live::ChallengeText;
 use crate::platform::storage::{read_for_tab, write_for_tab};
 use crate::state::focus_view::Screen;
@@ -13,7 +13,7 @@ use crate::state::history::{History, Version};
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::msg::{Msg, Start};
-use crate::state::playground::{Challenge, Origin, SavedRun, Task, NEW_SHOP, STARTER_READY_MS};
+use crate::state::playground::{Challenge, NEW_SHOP, Origin, STARTER_READY_MS, SavedRun, Task};
 use crate::state::storage::title_of;
 use crate::state::teaching::challenge_number;
 

@@ -11,16 +11,16 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
-use super::component::RootMsg;
 use super::Root;
+use super::component::RootMsg;
 use crate::player::{Controller, Player, Redraw, Viewpoint};
 use crate::state::focus_view;
 use crate::state::focus_view::Screen;
 use crate::state::history::Version;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Tab};
-use crate::state::playground::context::{Playground, Request};
 use crate::state::playground::Origin;
+use crate::state::playground::context::{Playground, Request};
 use crate::ui::focus;
 
 pub(super) struct PlaygroundState {

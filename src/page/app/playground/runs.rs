@@ -1,8 +1,8 @@
 //! The runs that an address or the browser's storage names: a ready question, the last run, and the
 //! run that a reload or the Back button returns to.
 
-use crate::app::link::Link;
 use crate::app::Root;
+use crate::app::link::Link;
 use crate::platform::embed::is_embedded;
 use crate::state::msg::Start;
 use crate::state::playground::{Notice, Question, SavedRun};

@@ -7,9 +7,9 @@ use std::time::Duration;
 use lockstep_sim::base::ids::Ms;
 use yew::Callback;
 
+use crate::app::Root;
 use crate::app::build_frame::frame;
 use crate::app::view_state::ViewState;
-use crate::app::Root;
 use crate::diagram::outline::Outline;
 use crate::player::Player;
 use crate::state::frame::Frame;

@@ -1,12 +1,12 @@
 //! The list of lessons and challenges that a participants' address opens.
 
 use super::linked_track;
-use crate::app::fetch::fetch_text;
 use crate::app::Root;
+use crate::app::fetch::fetch_text;
 use crate::state::teaching::context::{Dialog, Request};
 use crate::state::teaching::joined::JoinedTrack;
-use crate::state::teaching::track::participants::{is_file, parse_list};
 use crate::state::teaching::track::Track;
+use crate::state::teaching::track::participants::{is_file, parse_list};
 use crate::ui::track::ParticipantsText;
 
 impl Root {

@@ -7,11 +7,11 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use yew::Callback;
 
-use super::slide_link::value_of;
 use super::TeachingState;
-use crate::app::fetch::{fetch_lesson, LatestRequest};
-use crate::app::link::{Entry, Link};
+use super::slide_link::value_of;
 use crate::app::Root;
+use crate::app::fetch::{LatestRequest, fetch_lesson};
+use crate::app::link::{Entry, Link};
 use crate::platform::embed::is_embedded;
 use crate::platform::storage::{read_for_tab, write_for_tab};
 use crate::state::lesson::scenario::Scenario;

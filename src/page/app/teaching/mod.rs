@@ -19,8 +19,8 @@ use std::rc::Rc;
 use js_sys::Date;
 use yew::prelude::*;
 
-use super::link::Entry;
 use super::Root;
+use super::link::Entry;
 use crate::platform::popup::Popup;
 use crate::state::frame::Frame;
 use crate::state::teaching::context::{Request, Teaching};

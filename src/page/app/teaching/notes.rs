@@ -2,8 +2,8 @@
 
 use js_sys::Date;
 
-use super::resume::is_reload;
 use super::TeachingState;
+use super::resume::is_reload;
 use crate::i18n::Locale;
 use crate::platform::popup::Popup;
 use crate::platform::storage::{read_for_tab, write_for_tab};

@@ -1,7 +1,7 @@
 //! Opens the lesson that the lesson form has made, and presents, shares or stores it.
 
-use crate::app::link::Entry;
 use crate::app::Root;
+use crate::app::link::Entry;
 use crate::state::focus_view::Screen;
 use crate::state::msg::{Msg, Start};
 use crate::state::opened::Opened;

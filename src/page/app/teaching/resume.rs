@@ -1,9 +1,9 @@
 //! Returning to presentation mode after a reload.
 
 use super::slide_link::linked_slide;
+use crate::app::Root;
 use crate::app::component::RootMsg;
 use crate::app::link::Link;
-use crate::app::Root;
 use crate::platform::storage::{read_for_tab, tab_storage, write_for_tab};
 use crate::state::msg::Msg;
 use crate::state::teaching::context::Request;

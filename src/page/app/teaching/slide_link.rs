@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::app::link::{self, Entry, MAX_FRAGMENT_LEN};
 use crate::app::Root;
+use crate::app::link::{self, Entry, MAX_FRAGMENT_LEN};
 use crate::state::msg::Msg;
 use crate::state::teaching::position::Position;
 use crate::state::teaching::slides::SlideKind;
-use crate::state::teaching::track::link::{self as track_link, LinkedSlide};
 use crate::state::teaching::track::Track;
+use crate::state::teaching::track::link::{self as track_link, LinkedSlide};
 use crate::ui::focus;
 
 /// Returns the slide that the page's URL names.

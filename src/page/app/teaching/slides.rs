@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
+use crate::app::Root;
 use crate::app::fetch::fetch_lesson;
 use crate::app::link::{Entry, Link};
 use crate::app::step_view::StepViews;
-use crate::app::Root;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Msg, Start, Tab};
 use crate::state::teaching::context::{Dialog, Request};
 use crate::state::teaching::joined::JoinedTrack;
 use crate::state::teaching::position::Position;
-use crate::state::teaching::slides::{locate, slides_with, Ending, Slide, SlideKind};
+use crate::state::teaching::slides::{Ending, Slide, SlideKind, locate, slides_with};
 
 impl Root {
     pub(in crate::app) fn position(&self) -> Position {

@@ -1,7 +1,7 @@
 //! Keeps the summary page and its address, `#summary`, in step.
 
-use crate::app::link::{Entry, Link};
 use crate::app::Root;
+use crate::app::link::{Entry, Link};
 use crate::state::teaching::context::Dialog;
 
 impl Root {

@@ -2,7 +2,7 @@
 
 use super::boxes::Area as _;
 use super::picture::{Align, Anchor, Item, Picture, Shape, Style};
-use super::room::{Room, POINTER, STEP};
+use super::room::{POINTER, Room, STEP};
 use super::text::{halves, width};
 use super::{Context, Detail};
 use crate::diagram::geometry::Rect;
@@ -22,9 +22,10 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let cue = context.cue;
     if let Some((queue, text)) =
         cue.playground.as_ref().and_then(|playground| playground.held_lock.as_ref())
-        && let Some(lock) = picture.lock(*queue) {
-            point(picture, text, None, lock, false);
-        }
+        && let Some(lock) = picture.lock(*queue)
+    {
+        point(picture, text, None, lock, false);
+    }
     let mut drawn =
         cue.targets.iter().enumerate().filter_map(|(rank, t)| Some((rank, picture.locate(*t)?)));
     let Some((rank, subject)) = drawn.next().filter(|_| cue.is_settled) else { return };

@@ -6,7 +6,7 @@ use lockstep_view::actions::ActionTarget;
 
 use super::panel::ringed;
 use super::strip::Cell;
-use super::{strip, Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Style};
+use super::{Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Style, strip};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::inside::InsideText;
 use crate::diagram::scene::{

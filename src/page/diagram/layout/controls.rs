@@ -71,20 +71,12 @@ impl Slot {
 impl Metrics {
     /// Height of a control. On a phone it is that of a touch target.
     pub(crate) fn control(&self) -> f64 {
-        if self.is_vertical {
-            44.0
-        } else {
-            (self.px * 2.3).round()
-        }
+        if self.is_vertical { 44.0 } else { (self.px * 2.3).round() }
     }
 
     /// Least width and height of anything that can be pressed.
     pub(super) fn least_target(&self) -> f64 {
-        if self.is_vertical {
-            self.control()
-        } else {
-            POINTER_TARGET
-        }
+        if self.is_vertical { self.control() } else { POINTER_TARGET }
     }
 
     fn stepper_width(&self) -> f64 {

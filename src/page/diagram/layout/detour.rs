@@ -1,7 +1,7 @@
 //! The way of a token where no wire is drawn: inside a node, or to a node that has no wire yet.
 
 use super::{Anchor, Area as _, Picture};
-use crate::diagram::geometry::{length, Point, Rect};
+use crate::diagram::geometry::{Point, Rect, length};
 
 /// The distance at which a token passes the centre of another, in token heights.
 const AISLE: f64 = 0.6;
@@ -115,11 +115,7 @@ fn length_within(way: &[Point], rect: Rect) -> f64 {
     let within = |&[from, to]: &[Point; 2]| {
         let w = from.0.max(to.0).min(rect.right()) - from.0.min(to.0).max(rect.x);
         let h = from.1.max(to.1).min(rect.bottom()) - from.1.min(to.1).max(rect.y);
-        if w < 0.0 || h < 0.0 {
-            0.0
-        } else {
-            w + h
-        }
+        if w < 0.0 || h < 0.0 { 0.0 } else { w + h }
     };
     way.array_windows().map(within).sum()
 }

@@ -2,9 +2,9 @@
 
 use lockstep_analysis::order::Link;
 
-use super::controls::{Slot, POINTER_TARGET};
+use super::controls::{POINTER_TARGET, Slot};
 use super::picture::{Anchor, Glyph, Picture, Shape};
-use super::{signs, Area as _, Context, Metrics};
+use super::{Area as _, Context, Metrics, signs};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::Tone;
 

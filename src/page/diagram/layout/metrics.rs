@@ -1,7 +1,7 @@
 //! Text sizes, token sizes and spacing for a diagram of a given size.
 
-use super::text::width;
 use super::Style;
+use super::text::width;
 use crate::diagram::geometry::Rect;
 
 /// The size of the diagram area on the reference desktop. A larger area is drawn scaled up.
@@ -146,11 +146,7 @@ impl Metrics {
     }
 
     pub(super) fn cached_token(&self) -> (f64, f64) {
-        if self.px >= LEAST_USUAL_PX {
-            CACHED_TOKEN
-        } else {
-            TINY_TOKEN
-        }
+        if self.px >= LEAST_USUAL_PX { CACHED_TOKEN } else { TINY_TOKEN }
     }
 
     pub(crate) fn whole(&self) -> Rect {

@@ -30,7 +30,7 @@ pub(crate) use boxes::Area;
 pub(crate) use controls::Slot;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use metrics::label_px;
-pub(crate) use metrics::{is_vertical, Detail, Metrics, Spacing};
+pub(crate) use metrics::{Detail, Metrics, Spacing, is_vertical};
 pub(crate) use passed::{lit_wire, passed_tokens};
 pub(crate) use paths::{request_path, token_path};
 pub(crate) use picture::{Align, Anchor, Glyph, Item, Picture, Shape, Style};
@@ -41,8 +41,8 @@ pub(crate) use transition::Transition;
 use super::scene::{Cue, Scene, Status};
 use super::text::DiagramText;
 use crate::diagram::label_text::LabelText;
-use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
+use crate::i18n::focus_view::SceneText;
 use crate::state::deferred::Deferred;
 
 /// A timeline or a chart leaves a slide's diagram less than this height. It is then scaled down to

@@ -39,10 +39,11 @@ impl Context<'_> {
 
         // Of several consumer groups, the circles on the tokens show the commits.
         if let ([reader], true) = (&queue.readers[..], is_brokers_view || !shows_offsets)
-            && let Some(bar) = bar(metrics, cells, reader.committed) {
-                committed(picture, bar);
-                picture.anchor(Anchor::Committed(queue.queue, reader.group), bar);
-            }
+            && let Some(bar) = bar(metrics, cells, reader.committed)
+        {
+            committed(picture, bar);
+            picture.anchor(Anchor::Committed(queue.queue, reader.group), bar);
+        }
     }
 
     /// Explains the marker of the committed offset at the start of a line, if that has room.

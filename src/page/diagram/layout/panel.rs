@@ -2,9 +2,9 @@
 
 use lockstep_sim::world::subject::Subject;
 
-use super::{width, Align, Area as _, Context, Glyph, Metrics, Picture, Shape, Style};
+use super::{Align, Area as _, Context, Glyph, Metrics, Picture, Shape, Style, width};
 use crate::diagram::geometry::Rect;
-use crate::diagram::scene::{Status, Tone, TROUBLED};
+use crate::diagram::scene::{Status, TROUBLED, Tone};
 
 impl Metrics {
     /// Height of a tile's title with the spaces around it. The lower one has room for the tokens' marks.

@@ -3,7 +3,7 @@
 use super::boxes::Area as _;
 use super::picture::{Anchor, Item, Picture, Shape};
 use super::wire::span;
-use crate::diagram::geometry::{along, length, Point, Rect};
+use crate::diagram::geometry::{Point, Rect, along, length};
 use crate::diagram::svg::Path;
 
 /// The distance between the points at which a path is tested against rectangles.

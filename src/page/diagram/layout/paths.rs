@@ -10,7 +10,7 @@ use super::passed::sampled;
 use super::picture::{Anchor, Picture};
 use super::transit;
 use super::wire::Wire;
-use crate::diagram::geometry::{length, Point, Rect};
+use crate::diagram::geometry::{Point, Rect, length};
 use crate::diagram::scene::ShelfKind;
 use crate::state::activity::LegKind;
 

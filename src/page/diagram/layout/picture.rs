@@ -371,11 +371,7 @@ impl Picture {
         words: &[Words],
     ) -> f64 {
         let fits = words.iter().any(|words| self.metrics.measure(style, &words.text) <= line.w);
-        if fits {
-            self.text(line, style, align, words)
-        } else {
-            0.0
-        }
+        if fits { self.text(line, style, align, words) } else { 0.0 }
     }
 
     /// Adds a text at the start of a line, and removes its room from the line.

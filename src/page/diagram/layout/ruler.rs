@@ -1,9 +1,9 @@
 //! The table of delay levels.
 
+use super::Metrics;
 use super::boxes::Area as _;
 use super::picture::{Align, Anchor, Picture, Shape, Style};
 use super::text::width;
-use super::Metrics;
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::Level;
 

@@ -6,7 +6,7 @@ use lockstep_sim::world::subject::Subject;
 
 use super::boxes::Area as _;
 use super::picture::{Picture, Shape};
-use super::{width, Align, Detail};
+use super::{Align, Detail, width};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::{Chip, Cue, Strip, Target};
 

@@ -38,11 +38,7 @@ pub(crate) fn truncated(text: &str, px: f64, room: f64) -> String {
         used <= room
     };
     let start: String = text.chars().take_while(fits).collect();
-    if start.is_empty() && end == "…" {
-        start
-    } else {
-        start + &end
-    }
+    if start.is_empty() && end == "…" { start } else { start + &end }
 }
 
 /// Splits a text into two lines of similar length, at a space or between two Chinese characters. The

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use lockstep_sim::base::ids::Ms;
 
-use super::{truncated, Align, Area as _, Detail, Metrics, Picture, Shape, Spacing, Style};
+use super::{Align, Area as _, Detail, Metrics, Picture, Shape, Spacing, Style, truncated};
 use crate::diagram::geometry::Rect;
 use crate::diagram::svg::Path;
 use crate::diagram::time_chart::{Bar, BarKind, ChartRow, TimeChart};
@@ -228,11 +228,7 @@ impl<'a> Axis<'a> {
             .as_ref()
             .zip(right.as_ref())
             .is_some_and(|(left, right)| left.0.trim_end_matches(" →").len() > right.0.len());
-        if is_cut_short && is_longer {
-            left
-        } else {
-            right.or(left)
-        }
+        if is_cut_short && is_longer { left } else { right.or(left) }
     }
 
     /// Returns an event's label on a line of its own, cut to the room on the wider side.

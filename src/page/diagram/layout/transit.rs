@@ -6,7 +6,7 @@ use lockstep_view::actions::ActionTarget;
 
 use super::boxes::Area as _;
 use super::picture::{Anchor, Picture, Shape};
-use super::wire::{span, Wire};
+use super::wire::{Wire, span};
 use super::{Context, Detail};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::scene::{Chip, Sending};

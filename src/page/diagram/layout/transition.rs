@@ -12,7 +12,7 @@ use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::world::subject::Subject;
 
 use super::{Anchor, Area as _, Item, Metrics, Picture, Shape, Slot};
-use crate::diagram::geometry::{ease, lerp, share_of, Point, Rect};
+use crate::diagram::geometry::{Point, Rect, ease, lerp, share_of};
 use crate::state::message::MessageState;
 use crate::state::motion::TRANSITION_MS;
 
@@ -291,9 +291,10 @@ fn take_turns(tracks: &mut [Track]) -> f64 {
     let mut places = Vec::new();
     for track in tracks.iter() {
         if let Track::Stays { from, to, .. } = track
-            && from.is_blocked() != to.is_blocked() {
-                places.push(Rect { h: 2.0 * to.rect.h, ..to.rect });
-            }
+            && from.is_blocked() != to.is_blocked()
+        {
+            places.push(Rect { h: 2.0 * to.rect.h, ..to.rect });
+        }
     }
     places.order_by_key(|rect| rect.x as usize);
 

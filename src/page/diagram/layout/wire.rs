@@ -4,7 +4,7 @@
 //! A picture keeps the wires between its nodes, so that tokens and pills travel on exactly those.
 
 use super::{Anchor, Picture, Shape};
-use crate::diagram::geometry::{ease, lerp, Point, Rect};
+use crate::diagram::geometry::{Point, Rect, ease, lerp};
 use crate::diagram::scene::Link;
 use crate::diagram::svg::{Path, Stroke};
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::{GroupId, Ms, TopicId};
 
-use super::{transition, Drawing};
+use super::{Drawing, transition};
 use crate::diagram::layout::{Picture, Transition};
 
 /// The circumstances of a drawing.
@@ -57,9 +57,10 @@ impl Continuity {
         position_ms: f64,
     ) -> &'a Picture {
         if let Some((last, earlier)) = self.last.replace((Rc::clone(drawing), conditions.clone()))
-            && last != *drawing {
-                self.follow(&last, &earlier, drawing, conditions);
-            }
+            && last != *drawing
+        {
+            self.follow(&last, &earlier, drawing, conditions);
+        }
 
         self.shown = match &self.change {
             Some(change) => Some(change.transition.at(change.elapsed_ms)),

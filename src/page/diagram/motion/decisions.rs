@@ -4,11 +4,11 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, Party};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
-use super::animation::{ring, Animation, Cause, Effect, Look};
+use super::animation::{Animation, Cause, Effect, Look, ring};
 use super::{Drawing, MotionText};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
-    branches, lit_wire, request_path, signs, Anchor, Area as _, Glyph, Item, Shape,
+    Anchor, Area as _, Glyph, Item, Shape, branches, lit_wire, request_path, signs,
 };
 use crate::diagram::scene::{Source, Target};
 use crate::i18n::focus_view::SceneText;
@@ -139,16 +139,17 @@ impl SignBuilder<'_> {
         // The token of a failing message has its own count.
         if let Some((decision, count @ 1..)) =
             wait.repeated.filter(|(one, _)| !matches!(one.kind, Kind::Failed | Kind::Retried))
-            && let Some(card) = decision.client.and_then(|id| picture.at(&Anchor::Consumer(id))) {
-                let look = self.result(decision, Some(count));
-                let sign = look[0].rect;
-                let edge = (card.centre().0, card.bottom() - metrics.pad());
-                let (x, y) = signs::within(metrics, edge, sign);
+            && let Some(card) = decision.client.and_then(|id| picture.at(&Anchor::Consumer(id)))
+        {
+            let look = self.result(decision, Some(count));
+            let sign = look[0].rect;
+            let edge = (card.centre().0, card.bottom() - metrics.pad());
+            let (x, y) = signs::within(metrics, edge, sign);
 
-                let place = Rect { x, y, w: 0.0, h: 0.0 }.centred(sign.w, sign.h);
-                let effect = Effect::Badge { place, look, is_solid: true };
-                self.animations.push(Animation { cause: Cause::Wait, effect });
-            }
+            let place = Rect { x, y, w: 0.0, h: 0.0 }.centred(sign.w, sign.h);
+            let effect = Effect::Badge { place, look, is_solid: true };
+            self.animations.push(Animation { cause: Cause::Wait, effect });
+        }
     }
 
     /// Returns the place at which a decision is made.

@@ -10,7 +10,7 @@ use lockstep_view::itinerary::{Leg, Station};
 
 use super::MotionText;
 use crate::i18n::focus_view::SceneText;
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::scenario::{Scenario, lang};
 use crate::state::lesson::stops::Stop;
 use crate::state::motion::{Action, Decision, Kind, Line, Motion, Playhead, Request};
 use crate::state::system::is_scripted;
@@ -202,11 +202,7 @@ impl Narrator<'_> {
         // "and 1 more" is no shorter than the name.
         let more = if names.len() > MAX_NAMES + 1 { names.len() - MAX_NAMES } else { 0 };
         let named = names[..names.len() - more].join(self.text.separator());
-        if more > 0 {
-            self.text.and_more(&named, more)
-        } else {
-            named
-        }
+        if more > 0 { self.text.and_more(&named, more) } else { named }
     }
 
     fn node(&self, node: Party) -> String {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::world::World;
 
-use super::{transition, Animation, Cause, Drawing};
+use super::{Animation, Cause, Drawing, transition};
 use crate::diagram::geometry::share_of;
 use crate::diagram::layout::{Picture, Transition, Viewport};
 use crate::diagram::scene::{Cue, Source};

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::StopKind;
 
 use crate::diagram::label_text::LabelText;
-use crate::diagram::text::{duration, DiagramText};
+use crate::diagram::text::{DiagramText, duration};
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::{catalogue, span};
 use crate::state::motion::{Decision, Kind, Request};

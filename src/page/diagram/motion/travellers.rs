@@ -5,10 +5,10 @@ use lockstep_sim::world::World;
 use lockstep_view::diagram::NO_HUE;
 use lockstep_view::itinerary::{Leg, Station};
 
-use super::animation::{ring, Animation, Cause, Effect, Token};
+use super::animation::{Animation, Cause, Effect, Token, ring};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{
-    lit_wire, passed_tokens, token_path, Anchor, Area as _, Item, Picture, Shape, Style,
+    Anchor, Area as _, Item, Picture, Shape, Style, lit_wire, passed_tokens, token_path,
 };
 use crate::diagram::scene::{Chip, Source};
 use crate::state::activity::LegKind;

@@ -11,11 +11,11 @@ use lockstep_view::itinerary::{Leg, Station};
 
 use super::inside::InsideText;
 use super::{
-    caches, flag, group_of, readers, slaves, Chip, QueueRow, Reader, Source, Status, Strip, Target,
-    Tone, Words, IN_USE, TROUBLED, UNUSED,
+    Chip, IN_USE, QueueRow, Reader, Source, Status, Strip, TROUBLED, Target, Tone, UNUSED, Words,
+    caches, flag, group_of, readers, slaves,
 };
 use crate::diagram::text::type_name;
-use crate::state::activity::{is_rejection, Unstored};
+use crate::state::activity::{Unstored, is_rejection};
 use crate::state::message::MessageState;
 
 /// Returns the queues of all views.
@@ -411,7 +411,7 @@ fn status(
             return Status::new(Tone::Alert, long.into_iter().chain([diagram.down().to_owned()]));
         }
         (_, Some(offset), _) => {
-            return Status::new(Tone::Alert, [diagram.reset(&offset.to_string())])
+            return Status::new(Tone::Alert, [diagram.reset(&offset.to_string())]);
         }
         _ if owners.len() > 1 => (
             Tone::Waiting,

@@ -12,8 +12,8 @@ use lockstep_view::diagram::{
 use lockstep_view::itinerary::Station;
 
 use super::{
-    by_group, caches, group_of, local_offset, receives, settings, Consumer, Link, QueueRow, Sign,
-    Source, Status, Target, Task, Tone, IN_USE, TROUBLED, UNUSED,
+    Consumer, IN_USE, Link, QueueRow, Sign, Source, Status, TROUBLED, Target, Task, Tone, UNUSED,
+    by_group, caches, group_of, local_offset, receives, settings,
 };
 use crate::diagram::motion::MotionText;
 use crate::state::activity::Incident;

@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{parse_label, Focus, Lang, Part, StepView, Subject as Declared, Text};
+use lockstep_scenario::{Focus, Lang, Part, StepView, Subject as Declared, Text, parse_label};
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, Party, ProducerId, TopicId};
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_sim::world::subject::Subject;
 
 use super::{Invitation, SceneControl};
 use crate::diagram::outline::Outline;
-use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
+use crate::i18n::focus_view::SceneText;
 use crate::state::lesson::focus;
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::scenario::{Scenario, lang};
 use crate::state::lesson::stops::Stop;
 use crate::state::luck::OrderMarks;
 use crate::state::opened::Opened;

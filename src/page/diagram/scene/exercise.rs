@@ -4,9 +4,9 @@ use lockstep_analysis::order::Slowdown;
 use lockstep_scenario::Subject as Declared;
 use lockstep_sim::world::World;
 
-use super::cue::{resolve, Callout, Cue};
-use crate::i18n::order::OrderWords;
+use super::cue::{Callout, Cue, resolve};
 use crate::i18n::Locale;
+use crate::i18n::order::OrderWords;
 use crate::state::lesson::verdict::ExerciseState;
 use crate::state::luck::{LuckText, Variation};
 

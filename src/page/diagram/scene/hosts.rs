@@ -6,7 +6,7 @@ use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::diagram::DiagramView;
 
-use super::{broker, slaves, QueueRow, Source, Status, Tone};
+use super::{QueueRow, Source, Status, Tone, broker, slaves};
 use crate::diagram::text::type_name;
 
 /// A master or a proxy.
@@ -51,9 +51,10 @@ fn role(source: &Source<'_>, views: &[DiagramView], id: BrokerId) -> Status {
     let broker = source.system().broker(id);
     let mut words = Vec::new();
     if let Some(topic) = views.first().and_then(|view| view.topic.as_ref())
-        && views.iter().all(|view| view.topic.as_ref() == Some(topic)) {
-            words = vec![text.topic(&topic.name, type_name(topic.kind)), topic.name.to_string()];
-        }
+        && views.iter().all(|view| view.topic.as_ref() == Some(topic))
+    {
+        words = vec![text.topic(&topic.name, type_name(topic.kind)), topic.name.to_string()];
+    }
 
     if source.world.shared.names.slaves_of(id).next().is_some() {
         if source.cue.is_lesson && broker.waits_for_slaves() {

@@ -2,14 +2,14 @@
 
 use lockstep_scenario::{Ask, Lang};
 use lockstep_sim::base::ids::{BrokerId, ClientId, MessageQueue, Party, TopicId};
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 use super::cue::{entity, words};
 use crate::i18n::Locale;
 use crate::state::lesson::action::Node;
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::scenario::{Scenario, lang};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) enum Invitation {

@@ -2,7 +2,7 @@
 
 use lockstep_view::diagram::{DiagramView, LockView, QueueView};
 
-use super::{group_of, Lock, Source, Status, Tone, Words};
+use super::{Lock, Source, Status, Tone, Words, group_of};
 
 pub(super) fn lock(source: &Source<'_>, view: &DiagramView, queue: &QueueView) -> Option<Lock> {
     let group = group_of(view)?;

@@ -39,16 +39,16 @@ use lockstep_sim::model::Blocking;
 use lockstep_sim::processed::Processed;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
-use lockstep_view::diagram::{hue, Named};
+use lockstep_view::diagram::{Named, hue};
 use lockstep_view::history::History;
 use lockstep_view::itinerary::Leg;
 
 pub(crate) use caches::Cache;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(crate) use cue::named_subjects;
+pub(crate) use cue::{Callout, ChartCue, Cue, Parts, PlaygroundCue, Target};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use cue::{callout_subject, named_subject};
-pub(crate) use cue::{Callout, ChartCue, Cue, Parts, PlaygroundCue, Target};
 pub(crate) use extent::Extent;
 pub(crate) use flag::Flag;
 pub(crate) use hosts::Host;
@@ -66,9 +66,9 @@ use super::outline::Outline;
 use super::text::DiagramText;
 use crate::diagram::label_text::LabelText;
 use crate::i18n::focus_view::SceneText;
-use crate::i18n::{left, left_seconds, Locale};
+use crate::i18n::{Locale, left, left_seconds};
 use crate::state::activity::{Past, Unstored};
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::scenario::{Scenario, lang};
 use crate::state::message::MessageState;
 use crate::state::motion;
 use crate::state::system::SystemState;
@@ -221,11 +221,7 @@ impl Source<'_> {
     /// Returns the latest state that is known: that of the outline, unless the run has passed it.
     fn furthest_world(&self) -> &World {
         let outlined = &self.outline.world;
-        if outlined.event() > self.world.event() {
-            outlined
-        } else {
-            self.world
-        }
+        if outlined.event() > self.world.event() { outlined } else { self.world }
     }
 
     fn label_text(&self) -> LabelText {
@@ -258,11 +254,7 @@ impl Source<'_> {
     fn tag_expression(&self, tags: &[u16]) -> String {
         let names = &self.world.shared.names.tags;
         let tags: Vec<&str> = tags.iter().map(|tag| &*names[usize::from(*tag)]).collect();
-        if tags.is_empty() {
-            "*".to_owned()
-        } else {
-            tags.join(" || ")
-        }
+        if tags.is_empty() { "*".to_owned() } else { tags.join(" || ") }
     }
 
     fn event(&self, label: &str) -> Option<String> {

@@ -475,11 +475,7 @@ impl Chip {
     }
 
     pub(crate) fn drawn_state(&self) -> MessageState {
-        if self.is_offline {
-            MessageState::Stored(Commits::default())
-        } else {
-            self.state
-        }
+        if self.is_offline { MessageState::Stored(Commits::default()) } else { self.state }
     }
 }
 

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Party;
 use lockstep_view::diagram::DiagramView;
 
 use super::inside::Inside;
-use super::{broker, consumers, Consumer, QueueRow, Scene, Source};
+use super::{Consumer, QueueRow, Scene, Source, broker, consumers};
 use crate::state::activity::Unstored;
 use crate::state::motion::Node;
 

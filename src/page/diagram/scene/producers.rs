@@ -3,16 +3,16 @@
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MsgId, Party, ProducerId};
 use lockstep_sim::protocol::command::{Command, MessageSpec};
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_sim::world::subject::Subject;
 use lockstep_view::diagram::{DiagramView, PortView, ProducerView, Rule, TokenLocation};
 use lockstep_view::itinerary::Station;
 
 use super::{
-    hosts, Producer, Route, SendLine, SendState, Sending, Source, Status, Target, Tone, IN_USE,
-    TROUBLED,
+    IN_USE, Producer, Route, SendLine, SendState, Sending, Source, Status, TROUBLED, Target, Tone,
+    hosts,
 };
-use crate::state::activity::{is_rejection, Unstored};
+use crate::state::activity::{Unstored, is_rejection};
 use crate::state::message::MessageState;
 
 /// Most messages that a producer lists.

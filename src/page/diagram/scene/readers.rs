@@ -8,7 +8,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Party};
 use lockstep_view::diagram::{DiagramView, QueueView};
 
-use super::{group_of, locks, Chip, Lock, Source, Status, Strip, Tone, Words};
+use super::{Chip, Lock, Source, Status, Strip, Tone, Words, group_of, locks};
 use crate::state::message::{Commits, MessageState};
 
 /// Positions that the broker's view has on each side of its anchor.

@@ -4,14 +4,14 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, Party};
 use lockstep_sim::processed::{self, Entry, Mark, StallKind};
 use lockstep_view::diagram::{
-    hue, DiagramView, Named, QueueView, SlotState, SlotView, TokenLocation, TokenView,
+    DiagramView, Named, QueueView, SlotState, SlotView, TokenLocation, TokenView, hue,
 };
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::gaps::{self, Absent};
 use super::{
-    by_group, group_of, Chip, Cue, Earlier, QueueRow, Row, Source, Status, Strip, Tone, IN_USE,
-    TROUBLED, UNUSED,
+    Chip, Cue, Earlier, IN_USE, QueueRow, Row, Source, Status, Strip, TROUBLED, Tone, UNUSED,
+    by_group, group_of,
 };
 use crate::diagram::outline::Stream;
 use crate::diagram::processed_text::ProcessedText;
@@ -154,10 +154,8 @@ fn vacant(source: &Source<'_>, group: GroupId, stream: Stream) -> Row {
     let named = &names.series[series.index()];
     let key = named.key.clone().filter(|key| *key != named.name);
     // A bare number would read like that of a queue.
-    let key =
-        key.map(
-            |key| if key.parse::<u8>().is_ok() { source.diagram_text().key(&key) } else { key },
-        );
+    let key = key
+        .map(|key| if key.parse::<u8>().is_ok() { source.diagram_text().key(&key) } else { key });
     let rank = source.cue.rank(|target| {
         target.message().map(|msg| shared.message(msg)).is_some_and(|message| {
             (shared.names.order_of(message.series), message.topic)

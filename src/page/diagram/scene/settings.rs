@@ -7,8 +7,8 @@ use lockstep_sim::protocol::property::Strategy;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_view::diagram::DiagramView;
 
-use super::inside::InsideText;
 use super::Source;
+use super::inside::InsideText;
 
 /// Returns the most notable setting of a consumer, if it has one.
 pub(super) fn notable(source: &Source<'_>, id: ClientId) -> Option<String> {

@@ -10,7 +10,7 @@ use lockstep_view::itinerary::Station;
 
 use super::inside::InsideText;
 use super::{
-    group_of, Chip, Level, Rank, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE, UNUSED,
+    Chip, IN_USE, Level, Rank, Shelf, ShelfKind, Source, Status, Strip, Tone, UNUSED, group_of,
 };
 use crate::state::message::MessageState;
 
@@ -144,10 +144,11 @@ pub(crate) fn dead_letters(source: &Source<'_>, views: &[DiagramView]) -> Option
     let chips = chips(source, view, &|at| matches!(at, TokenLocation::Tray { .. }));
     let mut shelf = shelf(source, ShelfKind::Dead, titles, view.tray.count, chips);
     if let ([only], Some(group)) = (&shelf.strip.chips[..], group_of(view))
-        && let Some(attempt) = last_attempt(source, group, only.name.msg) {
-            let words = source.diagram_text().after_attempt(&only.name.label, attempt);
-            shelf.status.words.insert(0, words.into());
-        }
+        && let Some(attempt) = last_attempt(source, group, only.name.msg)
+    {
+        let words = source.diagram_text().after_attempt(&only.name.label, attempt);
+        shelf.status.words.insert(0, words.into());
+    }
     Some(Shelf { is_of_other_group: view.group != views[0].group, ..shelf })
 }
 

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Party, RecordId};
 
-use super::{QueueRow, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE};
+use super::{IN_USE, QueueRow, Shelf, ShelfKind, Source, Status, Strip, Tone};
 use crate::i18n::sentence::Speaker;
 use crate::state::message::{Commits, MessageState};
 

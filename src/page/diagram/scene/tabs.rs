@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{GroupId, TopicId};
 use lockstep_view::diagram::DiagramView;
 
 use super::views::subscriptions;
-use super::{group_of, Source};
+use super::{Source, group_of};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Tab {
@@ -77,9 +77,5 @@ fn choices(source: &Source<'_>, views: &[DiagramView]) -> Option<(Choice, Vec<Ch
 }
 
 fn if_any_is_hidden(tabs: Vec<Tab>) -> Vec<Tab> {
-    if tabs.iter().all(|tab| tab.is_selected) {
-        Vec::new()
-    } else {
-        tabs
-    }
+    if tabs.iter().all(|tab| tab.is_selected) { Vec::new() } else { tabs }
 }

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{GroupId, Party, TopicId};
 use lockstep_sim::runtime::names::{Names, TopicUse};
-use lockstep_view::diagram::{project, DiagramView, Options};
+use lockstep_view::diagram::{DiagramView, Options, project};
 
 use super::Source;
 

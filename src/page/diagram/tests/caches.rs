@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::session::Session;
 
-use super::{assert_texts, texts, Fixture, LESSONS, VIEWPORTS};
+use super::{Fixture, LESSONS, VIEWPORTS, assert_texts, texts};
 use crate::diagram::layout::{Anchor, Picture};
 use crate::diagram::scene::{Consumer, Task};
 use crate::i18n::Locale;

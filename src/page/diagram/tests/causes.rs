@@ -2,7 +2,7 @@
 
 use super::super::layout::{Anchor, Area as _, Picture, Shape, Viewport};
 use super::super::scene::ShelfKind;
-use super::{assert_texts, one_queue, texts, Fixture};
+use super::{Fixture, assert_texts, one_queue, texts};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 use crate::state::message::MessageState;

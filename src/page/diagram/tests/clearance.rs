@@ -4,7 +4,7 @@ use kurbo::{BezPath, PathEl, Point};
 
 use super::super::layout::{Anchor, Area as _, Picture, Shape, Style};
 use super::super::scene::Cue;
-use super::{texts, Fixture, LESSONS, VIEWPORTS};
+use super::{Fixture, LESSONS, VIEWPORTS, texts};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::stops;
 

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::{env, fs};
 
-use lockstep_scenario::{load, solution, Lang, Part};
+use lockstep_scenario::{Lang, Part, load, solution};
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::diagram::hue;

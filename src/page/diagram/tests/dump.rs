@@ -13,14 +13,14 @@ use lockstep_sim::base::hash::StableHasher;
 use lockstep_sim::base::ids::Ms;
 use lockstep_view::itinerary::waves_until_processed;
 
-use super::generated::{system, END_MS};
+use super::generated::{END_MS, system};
 use super::inside::opened;
 use super::time_chart::chart;
-use super::{texts, Fixture, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS, WORKBENCH_VIEWPORTS};
+use super::{Fixture, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS, WORKBENCH_VIEWPORTS, texts};
 use crate::diagram::layout::{Picture, Viewport};
 use crate::diagram::scene::Cue;
 use crate::i18n::Locale;
-use crate::state::lesson::stops::{stops, Stop};
+use crate::state::lesson::stops::{Stop, stops};
 use crate::state::playground::tests::play_randomly;
 
 const SYSTEMS: usize = 300;

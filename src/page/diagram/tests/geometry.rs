@@ -3,10 +3,10 @@
 use lockstep_sim::base::ids::ClientId;
 
 use super::super::layout::{Anchor, Area as _, Item, Picture, Shape};
-use super::{assert_texts, one_queue, texts, Fixture, LESSONS, VIEWPORTS};
+use super::{Fixture, LESSONS, VIEWPORTS, assert_texts, one_queue, texts};
 use crate::diagram::geometry::Rect;
 use crate::i18n::Locale;
-use crate::state::lesson::stops::{stops, Stop};
+use crate::state::lesson::stops::{Stop, stops};
 
 /// Returns the faults of a picture: content outside it, and content that overlaps.
 pub(super) fn faults(picture: &Picture) -> Vec<String> {

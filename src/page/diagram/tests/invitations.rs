@@ -9,7 +9,7 @@ use super::{Fixture, LAPTOP, LESSONS, VIEWPORTS};
 use crate::diagram::geometry::Rect;
 use crate::i18n::Locale;
 use crate::state::lesson::action::Action;
-use crate::state::lesson::stops::{stops, Stop};
+use crate::state::lesson::stops::{Stop, stops};
 
 impl Fixture {
     fn invited(&mut self, stop: (Stop, Ms), viewport: Viewport, locale: Locale) -> Picture {

@@ -8,12 +8,12 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::subject::Subject;
 
 use super::one_scene::areas;
-use super::{texts, Fixture, LAPTOP, LESSONS};
-use crate::diagram::layout::{width, Anchor, Picture, Viewport};
-use crate::diagram::scene::{named_subjects, Cue, Scene, Target, Task};
+use super::{Fixture, LAPTOP, LESSONS, texts};
+use crate::diagram::layout::{Anchor, Picture, Viewport, width};
+use crate::diagram::scene::{Cue, Scene, Target, Task, named_subjects};
 use crate::i18n::Locale;
 use crate::state::lesson::action::Action;
-use crate::state::lesson::stops::{stops, Stop};
+use crate::state::lesson::stops::{Stop, stops};
 
 /// The heights that captions of different lengths leave to the diagram.
 const HEIGHTS: [f64; 3] = [450.0, 437.0, 414.0];

@@ -54,7 +54,7 @@ use lockstep_view::history::History;
 use lockstep_view::itinerary::Leg;
 
 use super::geometry::Point;
-use super::layout::{install_rows, token_path, Picture, Shape, Viewport};
+use super::layout::{Picture, Shape, Viewport, install_rows, token_path};
 use super::scene::{Cue, PlaygroundCue, Scene, Source};
 use crate::diagram::outline::Outline;
 use crate::i18n::Locale;
@@ -276,7 +276,9 @@ pub(crate) fn one_queue(rest: &str) -> Fixture {
 
 /// Like [`one_queue`], for ordered POP with a scripted `SimpleConsumer` `c1`.
 pub(crate) fn simple_consumer(rest: &str) -> Fixture {
-    Fixture::new(&format!("topic t FIFO 1 queue\ngroup g reads t fifo, retry-max-times 2\nproducer p1\nconsumer c1 in g simple\n{rest}"))
+    Fixture::new(&format!(
+        "topic t FIFO 1 queue\ngroup g reads t fifo, retry-max-times 2\nproducer p1\nconsumer c1 in g simple\n{rest}"
+    ))
 }
 
 pub(crate) fn texts(picture: &Picture) -> Vec<String> {

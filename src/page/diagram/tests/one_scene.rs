@@ -4,12 +4,12 @@ use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::Ms;
 
-use super::{texts, Fixture, LAPTOP, LESSONS, VIEWPORTS};
+use super::{Fixture, LAPTOP, LESSONS, VIEWPORTS, texts};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Picture, Shape, Viewport};
 use crate::diagram::time_chart::{ChartSource, TimeChart};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::{stops, Stop};
+use crate::state::lesson::stops::{Stop, stops};
 
 /// The height of the lifecycle strip in the style sheet.
 const LIFECYCLE_H: f64 = 54.0;

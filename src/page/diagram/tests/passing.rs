@@ -3,7 +3,7 @@
 use lockstep_sim::protocol::fact::Fact;
 
 use super::super::layout::{Picture, Shape};
-use super::{assert_texts, one_queue, texts, Fixture, VIEWPORTS};
+use super::{Fixture, VIEWPORTS, assert_texts, one_queue, texts};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 

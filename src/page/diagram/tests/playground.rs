@@ -5,7 +5,7 @@ use lockstep_sim::processed::Processed;
 use lockstep_sim::session::Session;
 use lockstep_view::history::History;
 
-use super::super::layout::{install_rows, Area as _, Picture, Shape, Slot, Viewport};
+use super::super::layout::{Area as _, Picture, Shape, Slot, Viewport, install_rows};
 use super::super::scene::{Cue, PlaygroundCue, Scene, Source};
 use super::geometry::faults;
 use crate::diagram::outline::Outline;

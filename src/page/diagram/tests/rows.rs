@@ -3,11 +3,11 @@
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{BrokerId, ClientId, MsgId};
-use lockstep_view::itinerary::{itinerary, Station};
+use lockstep_view::itinerary::{Station, itinerary};
 
 use super::super::layout::{Anchor, Detail, Picture, Shape, Viewport};
 use super::super::scene::{Cue, Scene};
-use super::{assert_texts, texts, Fixture, PLAYGROUND_VIEWPORTS};
+use super::{Fixture, PLAYGROUND_VIEWPORTS, assert_texts, texts};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 
@@ -142,10 +142,9 @@ fn no_token_crosses_a_cut_wire() {
         let mut shop = Shop::new(queues, 1, &format!("at 5s p1 sends A1 A2\nat 6s {fault}"));
         let [before, ..] = shop.pictures(6_900);
         let [after, ..] = shop.pictures(7_500);
-        assert!(before
-            .items
-            .iter()
-            .any(|item| matches!(item.shape, Shape::Path("wire is-cut", _))));
+        assert!(
+            before.items.iter().any(|item| matches!(item.shape, Shape::Path("wire is-cut", _)))
+        );
 
         let session = &shop.fixture.session;
         let legs = itinerary(&Run::of(session, &FactIndex::of(session.facts())), MsgId(1));

@@ -8,9 +8,9 @@ use lockstep_analysis::summary::Summary;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::processed::Processed;
 
-use super::generated::{system, END_MS};
+use super::generated::{END_MS, system};
 use super::inside::opened;
-use super::{assert_texts, one_queue, texts, Fixture, PLAYGROUND_VIEWPORTS};
+use super::{Fixture, PLAYGROUND_VIEWPORTS, assert_texts, one_queue, texts};
 use crate::diagram::layout::Picture;
 use crate::diagram::scene::inside::Inside;
 use crate::diagram::scene::{Cue, QueueRow, Scene, Task, Tone};

@@ -5,7 +5,7 @@ use lockstep_sim::protocol::command::Command;
 
 use super::geometry::faults;
 use super::playground::covering_controls;
-use super::{assert_texts, texts, Fixture, PLAYGROUND_VIEWPORTS};
+use super::{Fixture, PLAYGROUND_VIEWPORTS, assert_texts, texts};
 use crate::diagram::layout::{Anchor, Area as _, Detail, Picture, Slot, Transition, Viewport};
 use crate::diagram::scene::{Cue, PlaygroundCue};
 use crate::i18n::Locale;
@@ -81,9 +81,11 @@ fn the_shop_keeps_its_tiles_routes_and_controls_after_any_one_addition() {
             shelves.clone().count(),
             usize::from(addition.contains("slave") || addition.contains("fails"))
         );
-        assert!(shelves
-            .map(|shelf| Anchor::Shelf(shelf.kind))
-            .all(|shelf| picture.at(&shelf).is_some()));
+        assert!(
+            shelves
+                .map(|shelf| Anchor::Shelf(shelf.kind))
+                .all(|shelf| picture.at(&shelf).is_some())
+        );
         assert_eq!([faults(&picture), covering_controls(&picture)].concat(), [""; 0], "{addition}");
     }
 }

@@ -1,6 +1,6 @@
 //! The words for the states of messages, queues and rows agree with the run.
 
-use super::{assert_texts, one_queue, simple_consumer, texts, Fixture};
+use super::{Fixture, assert_texts, one_queue, simple_consumer, texts};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 use crate::state::message::MessageState;
@@ -67,7 +67,9 @@ fn a_message_that_was_sent_back_is_not_processed() {
 
 #[test]
 fn a_message_that_a_filter_discarded_is_not_waiting() {
-    let mut fixture = one_queue("consumer c1 in g reads t tagged a\nat 2s c2 joins g reads t tagged b\nat 5s p1 sends A1, tag b\n");
+    let mut fixture = one_queue(
+        "consumer c1 in g reads t tagged a\nat 2s c2 joins g reads t tagged b\nat 5s p1 sends A1, tag b\n",
+    );
     assert_texts(&fixture.texts(5_200), &["discarded"], &["waiting", "ready"]);
 }
 

@@ -5,7 +5,7 @@ use lockstep_sim::world::subject::Subject;
 
 use super::super::layout::{Anchor, Picture, Shape};
 use super::super::scene::Target;
-use super::{assert_texts, one_queue, texts, Fixture, VIEWPORTS};
+use super::{Fixture, VIEWPORTS, assert_texts, one_queue, texts};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 
@@ -201,8 +201,11 @@ fn a_phone_shows_the_owner_of_each_lock_beside_the_steps_subject() {
         .filter(|[group, owner]| group.starts_with("billing") && owner.starts_with('c'));
     let owners: Vec<String> = locks.take(4).map(|lock: &[String; 2]| lock.join(" ")).collect();
     assert_eq!(owners, ["billing c1", "billing-2 c3", "billing c2", "billing-2 c3"]);
-    assert!((0..3)
-        .all(|id| picture.at(&Anchor::Consumer(lockstep_sim::base::ids::ClientId(id))).is_some()));
+    assert!(
+        (0..3).all(|id| picture
+            .at(&Anchor::Consumer(lockstep_sim::base::ids::ClientId(id)))
+            .is_some())
+    );
 }
 
 #[test]

@@ -10,14 +10,14 @@ use lockstep_view::actions::ActionTarget;
 use super::super::layout::{Anchor, Area as _, Detail, Picture, Shape, Slot, Viewport};
 use super::super::scene::{Scene, ShelfKind};
 use super::clearance::crossed_texts;
-use super::generated::{system, END_MS};
+use super::generated::{END_MS, system};
 use super::geometry::faults;
 use super::playground::covering_controls;
 use super::{Fixture, PLAYGROUND_VIEWPORTS, WORKBENCH_VIEWPORTS};
 use crate::diagram::geometry::Rect;
 use crate::diagram::label_text::LabelText;
-use crate::i18n::focus_view::SceneText;
 use crate::i18n::Locale;
+use crate::i18n::focus_view::SceneText;
 use crate::state::lesson::stops::Stop;
 
 const SYSTEMS: u64 = 300;

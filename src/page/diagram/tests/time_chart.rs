@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{PopFact, Wake};
 
 use super::geometry::faults;
-use super::{assert_texts, one_queue, simple_consumer, texts, Fixture, LESSONS, VIEWPORTS};
+use super::{Fixture, LESSONS, VIEWPORTS, assert_texts, one_queue, simple_consumer, texts};
 use crate::diagram::layout::Picture;
 use crate::diagram::time_chart::{BarKind, ChartSource, TimeChart};
 use crate::i18n::Locale;

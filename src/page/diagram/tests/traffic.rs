@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::world::subject::Subject;
 
 use super::inside::opened;
-use super::{assert_texts, texts, Fixture, VIEWPORTS};
+use super::{Fixture, VIEWPORTS, assert_texts, texts};
 use crate::diagram::layout::Picture;
 use crate::i18n::Locale;
 use crate::state::activity::Activity;

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::{ClientId, MsgId};
 
 use crate::diagram::layout::{Anchor, Area as _, Picture};
 use crate::diagram::motion::{Continuity, Drawing, ViewConditions};
-use crate::diagram::tests::{one_queue, Fixture, VIEWPORTS};
+use crate::diagram::tests::{Fixture, VIEWPORTS, one_queue};
 use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 

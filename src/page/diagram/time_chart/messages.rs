@@ -8,7 +8,7 @@ use lockstep_view::lifecycle::{Lifecycle, State};
 
 use super::{BarKind, ChartRow, ChartSource};
 use crate::diagram::scene::named;
-use crate::diagram::text::{state_name, DiagramText};
+use crate::diagram::text::{DiagramText, state_name};
 
 /// Returns the states of a message in the step's consumer group.
 pub(super) fn states(source: &ChartSource<'_>, msg: MsgId) -> ChartRow {

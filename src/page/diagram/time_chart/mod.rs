@@ -18,14 +18,14 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::command::{Command, HandlerRule};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_sim::world::subject::Subject;
 
 use crate::diagram::outline::Outline;
-use crate::diagram::scene::{named, ChartCue, Cue, Parts, Target};
-use crate::i18n::sentence::Speaker;
+use crate::diagram::scene::{ChartCue, Cue, Parts, Target, named};
 use crate::i18n::Locale;
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::i18n::sentence::Speaker;
+use crate::state::lesson::scenario::{Scenario, lang};
 pub(crate) use replay::Replay;
 use replay::{Observation, Observed};
 pub(crate) use row::{Bar, BarKind, ChartRow};

@@ -201,19 +201,18 @@ pub(super) fn long_polls(source: &ChartSource<'_>, own: MessageQueue) -> ChartRo
             _ => continue,
         };
 
-        if ends
-            && let Some(bar) = row.end(at_ms, None) {
-                bar.add_duration();
-                let held_ms = bar.until_ms - bar.from_ms;
-                let reason = match fact {
-                    Fact::Pop(PopFact::PollWoken { why, .. }) => text.woken(why),
-                    Fact::MessagesPulled { .. } => None,
-                    _ => (held_ms >= longest_pull_ms).then(|| text.poll_ends()),
-                };
-                if let Some(reason) = reason {
-                    bar.add_detail(reason);
-                }
+        if ends && let Some(bar) = row.end(at_ms, None) {
+            bar.add_duration();
+            let held_ms = bar.until_ms - bar.from_ms;
+            let reason = match fact {
+                Fact::Pop(PopFact::PollWoken { why, .. }) => text.woken(why),
+                Fact::MessagesPulled { .. } => None,
+                _ => (held_ms >= longest_pull_ms).then(|| text.poll_ends()),
+            };
+            if let Some(reason) = reason {
+                bar.add_detail(reason);
             }
+        }
         if starts {
             row.start(at_ms, BarKind::Waiting, text.held());
         }

@@ -170,11 +170,7 @@ fn sent(source: &ChartSource<'_>, record: &FactRecord) -> Option<(Ms, bool)> {
 /// Divides a short series by its instants. Only a long one is drawn as one bar.
 fn instants(series: &[Request]) -> Vec<&[Request]> {
     let instants: Vec<_> = series.chunk_by(|one, next| one.from_ms == next.from_ms).collect();
-    if instants.len() <= MAX_SEPARATE {
-        instants
-    } else {
-        vec![series]
-    }
+    if instants.len() <= MAX_SEPARATE { instants } else { vec![series] }
 }
 
 fn request(source: &ChartSource<'_>, id: ClientId, record: &FactRecord) -> Option<Request> {

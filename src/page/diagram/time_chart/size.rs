@@ -17,11 +17,7 @@ impl TimeChart {
     /// Returns the width of a chart below a diagram, in its own units.
     pub(crate) fn width(viewport: Viewport) -> f64 {
         let width = viewport.size.0.min(MAX_WIDTH);
-        if viewport.is_slide {
-            (width / SLIDE_SCALE).floor()
-        } else {
-            width
-        }
+        if viewport.is_slide { (width / SLIDE_SCALE).floor() } else { width }
     }
 
     /// Returns the height of the lesson's tallest chart. Every chart takes it, so that the diagram

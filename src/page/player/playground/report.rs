@@ -65,11 +65,7 @@ impl Controller {
         let is_extended = can_extend && self.extend_beyond(player, player.now());
 
         let redraw = self.update_report(player, real_ms);
-        if is_extended {
-            Redraw::Page
-        } else {
-            redraw
-        }
+        if is_extended { Redraw::Page } else { redraw }
     }
 
     /// Skips a long wait of a ready question, once it has been seen. Returns whether it has.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::{Controller, Player};
 use crate::state::history::{History, Version};
 use crate::state::playground::{
-    Clients, Experiment, Origin, Question, SavedRun, NEW_SHOP, STARTER_READY_MS,
+    Clients, Experiment, NEW_SHOP, Origin, Question, STARTER_READY_MS, SavedRun,
 };
 use crate::state::storage::title_of;
 

@@ -3,17 +3,17 @@
 use std::collections::BTreeSet;
 
 use fastrand::Rng;
-use lockstep_scenario::{load, SetupItem, SetupKey};
+use lockstep_scenario::{SetupItem, SetupKey, load};
 use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::protocol::command::Command;
 
 use super::Tab;
 use crate::fixtures::Page;
 use crate::i18n::Locale;
-use crate::player::commentary::READING_MS;
 use crate::player::Controller;
+use crate::player::commentary::READING_MS;
 use crate::state::playground::{
-    Clients, Control, Counters, Headline, Observed, Question, NEW_SHOP, STARTER_READY_MS,
+    Clients, Control, Counters, Headline, NEW_SHOP, Observed, Question, STARTER_READY_MS,
 };
 
 const MAX_WORDS: usize = 25;

@@ -10,9 +10,9 @@ use super::film::Film;
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{Area as _, Picture, Viewport};
 use crate::diagram::motion::{Drawing, Sprite};
-use crate::diagram::tests::generated::{system, END_MS};
+use crate::diagram::tests::generated::{END_MS, system};
 use crate::diagram::tests::{Fixture, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
-use crate::state::lesson::stops::{stops, Stop};
+use crate::state::lesson::stops::{Stop, stops};
 use crate::state::motion::{Action, Decision, Kind, Motion, Passage, Request};
 
 /// The diagram areas of a desktop, a slide, a phone and a window of 1366x650.
@@ -142,9 +142,10 @@ impl Film {
         }
 
         if let Action::Decide(decisions) = &motion.action
-            && !decisions.iter().all(|decision| self.is_true(*decision, drawing)) {
-                found.push("a sign has no fact".to_owned());
-            }
+            && !decisions.iter().all(|decision| self.is_true(*decision, drawing))
+        {
+            found.push("a sign has no fact".to_owned());
+        }
         found
     }
 
@@ -183,7 +184,7 @@ fn records(fact: Fact, kind: Kind) -> bool {
         Kind::Request(Request::LockRefused) => &["LockRefused"],
         Kind::Request(Request::Unlock) => &["LockReleased"],
         Kind::Request(Request::Commit(own)) => {
-            return matches!(fact, Fact::OffsetCommitted { offset, .. } if offset == own)
+            return matches!(fact, Fact::OffsetCommitted { offset, .. } if offset == own);
         }
         Kind::Request(Request::Receive) => &["Received "],
         Kind::Request(Request::Ack) | Kind::AckIgnored => &["Acked"],

@@ -9,12 +9,12 @@ use lockstep_view::compare::Side;
 
 use super::film::Film;
 use super::frames::Frame;
-use super::invariants::{short_lines, undrawn_in_line, Shot, Violation};
-use super::{shop_command, VIEWER};
+use super::invariants::{Shot, Violation, short_lines, undrawn_in_line};
+use super::{VIEWER, shop_command};
 use crate::diagram::layout::Viewport;
 use crate::diagram::motion::{Cause, Drawing};
-use crate::diagram::tests::{playground_cue, Fixture, PLAYGROUND_VIEWPORTS};
-use crate::player::{session, Pacing};
+use crate::diagram::tests::{Fixture, PLAYGROUND_VIEWPORTS, playground_cue};
+use crate::player::{Pacing, session};
 use crate::state::clock::LONGEST_FRAME_MS;
 use crate::state::lesson::stops::Stop;
 use crate::state::motion::{Kind, Playhead, Request};

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::film::Film;
-use crate::diagram::tests::{one_queue, Fixture};
+use crate::diagram::tests::{Fixture, one_queue};
 use crate::state::lesson::stops::Stop;
 use crate::state::motion::{Line, Motion, Playhead};
 
@@ -95,7 +95,8 @@ fn a_line_ends_when_other_messages_go_on_moving() {
 #[test]
 fn a_long_passage_shows_two_routine_journeys_and_its_subject() {
     let mut film = Film::of(one_queue(
-        "consumer c1 in g\nat 0 g handles in 100ms\nat 3s p1 sends A1..A9, every 1s\nbeat 15s A7 is done.\n"));
+        "consumer c1 in g\nat 0 g handles in 100ms\nat 3s p1 sends A1..A9, every 1s\nbeat 15s A7 is done.\n",
+    ));
     let passage = film.start_to_step(0, 0);
 
     let legs = passage.motions.iter().flat_map(Motion::legs);

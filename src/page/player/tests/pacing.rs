@@ -2,10 +2,10 @@
 
 use lockstep_view::compare::Side;
 
-use super::{shop_command, Tab, FRAME_MS};
+use super::{FRAME_MS, Tab, shop_command};
 use crate::diagram::tests::LESSONS;
-use crate::player::{session, Pacing, Player};
-use crate::state::guide::{reading_ms, GUIDED};
+use crate::player::{Pacing, Player, session};
+use crate::state::guide::{GUIDED, reading_ms};
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::StopAt;
 use crate::state::playground::{STARTER, STARTER_READY_MS};

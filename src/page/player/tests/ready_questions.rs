@@ -10,7 +10,7 @@ use crate::fixtures::Page;
 use crate::i18n::Locale;
 use crate::player::Controller;
 use crate::state::playground::fix::find;
-use crate::state::playground::{Clients, Headline, Question, NEW_SHOP};
+use crate::state::playground::{Clients, Headline, NEW_SHOP, Question};
 
 const MAX_WORDS: usize = 20;
 /// The real time within which every question is answered.

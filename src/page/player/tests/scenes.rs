@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{achieved, check, missing_translations, parse, play, Evidence, State};
+use lockstep_scenario::{Evidence, State, achieved, check, missing_translations, parse, play};
 
-use super::{player, Tab, FRAME_MS};
+use super::{FRAME_MS, Tab, player};
 use crate::diagram::layout::Picture;
-use crate::diagram::tests::{assert_texts, texts, Fixture, LAPTOP};
+use crate::diagram::tests::{Fixture, LAPTOP, assert_texts, texts};
 use crate::i18n::Locale;
 use crate::player::Player;
 use crate::state::lesson::catalogue::LessonPosition;
-use crate::state::lesson::scenes::{Phase, SceneId, Tour, SCENES};
+use crate::state::lesson::scenes::{Phase, SCENES, SceneId, Tour};
 use crate::state::lesson::stops::Stop;
 
 const OUTCOME_WITHIN_MS: f64 = 5_000.0;

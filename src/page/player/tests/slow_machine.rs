@@ -25,7 +25,7 @@ fn slow_tab() -> Tab {
 fn hash_at(at_ms: i64) -> u64 {
     let mut player = Tab::lesson(LESSON).player;
     player.seek_time(at_ms);
-    
+
     player.data().session.hash()
 }
 

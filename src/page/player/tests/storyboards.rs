@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 
-use super::film::Film;
 use super::Tab;
+use super::film::Film;
 use crate::diagram::layout::{Anchor, Area as _, Glyph, Shape};
-use crate::diagram::tests::{one_queue, simple_consumer, Fixture, LAPTOP, VIEWPORTS};
+use crate::diagram::tests::{Fixture, LAPTOP, VIEWPORTS, one_queue, simple_consumer};
 use crate::state::lesson::stops::stops;
 use crate::state::message::MessageState;
 use crate::state::motion::{Action, Kind, Request};
@@ -127,8 +127,10 @@ fn the_same_signs_serve_any_run() {
 
 #[test]
 fn a_retry_queue_is_drawn_before_its_first_message_arrives() {
-    let fixture = Fixture::new("topic t 1 queue\ngroup g reads t concurrent\nproducer p1 selects by hash\nconsumer c1 in g\n\
-         at 0s A1 fails once\nat 3s p1 sends A1\nbeat 20s End.\n");
+    let fixture = Fixture::new(
+        "topic t 1 queue\ngroup g reads t concurrent\nproducer p1 selects by hash\nconsumer c1 in g\n\
+         at 0s A1 fails once\nat 3s p1 sends A1\nbeat 20s End.\n",
+    );
     let mut film = Film::of(fixture);
     let passage = film.start_to_step(5_000, 0);
     let release = passage.motions.iter().find(|motion| !motion.legs().is_empty()).unwrap();

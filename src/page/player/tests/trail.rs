@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lockstep_analysis::explain::Run;
-use lockstep_view::itinerary::{waves_through_caches, Leg, Station};
+use lockstep_view::itinerary::{Leg, Station, waves_through_caches};
 
 use super::Tab;
 use crate::player::Player;
@@ -28,11 +28,7 @@ impl Tab {
         assert_eq!(travel.before.event(), travel.wave.before_event);
         assert_eq!(travel.after.event(), travel.wave.after_event);
 
-        if travel.progress >= 1.0 {
-            travel.wave.legs.clone()
-        } else {
-            Vec::new()
-        }
+        if travel.progress >= 1.0 { travel.wave.legs.clone() } else { Vec::new() }
     }
 }
 

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::{Fact, FilterSide};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 use lockstep_sim::world::World;
-use lockstep_view::pool::{pools, Pool};
+use lockstep_view::pool::{Pool, pools};
 
 use super::{Key, Past};
 

@@ -18,7 +18,7 @@ use lockstep_sim::protocol::pop::{ActKind, PopFact};
 
 pub(crate) use consumers::{Incident, QueueEvent};
 pub(crate) use legs::{LegKind, Transfer};
-pub(crate) use sends::{is_rejection, label_of, SendRecord, SendState, Unstored};
+pub(crate) use sends::{SendRecord, SendState, Unstored, is_rejection, label_of};
 
 /// A subject, and the kind of facts that are listed for it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

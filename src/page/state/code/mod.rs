@@ -6,13 +6,13 @@ pub(crate) mod syntax;
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
 
-pub(crate) use calls::{calls, Marker};
-use lockstep_i18n::code::{Listing, Omission, Source};
+pub(crate) use calls::{Marker, calls};
 use lockstep_i18n::Locale;
+use lockstep_i18n::code::{Listing, Omission, Source};
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, ProducerId};
 use lockstep_sim::protocol::command::{Command, Selector, SendMode};
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_sim::world::subject::Subject;
 
 use crate::state::comments;
 
@@ -33,11 +33,7 @@ impl Part {
                 || one.mode == SendMode::Async
                 || one.threads.len() > 1
         });
-        if is_suspect {
-            Self::Producer
-        } else {
-            Self::Consumer
-        }
+        if is_suspect { Self::Producer } else { Self::Consumer }
     }
 }
 

@@ -52,7 +52,7 @@ pub(super) fn deserialize<'de, T: Named, D: Deserializer<'de>>(from: D) -> Resul
 
 /// The same for a list of values.
 pub(super) mod list {
-    use super::{parse, Deserialize, Deserializer, Named, Serializer};
+    use super::{Deserialize, Deserializer, Named, Serializer, parse};
 
     pub(crate) fn serialize<T: Named, S: Serializer>(
         values: &[T],

@@ -12,11 +12,11 @@ use lockstep_scenario::Parameter;
 use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
-use super::playground::fix::{self, Fix, FixText};
 use super::playground::Concern;
+use super::playground::fix::{self, Fix, FixText};
+use crate::i18n::Locale;
 use crate::i18n::summary::RunReport;
 use crate::i18n::sweep::SweepReport;
-use crate::i18n::Locale;
 
 /// A computation on a scenario.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -1,6 +1,6 @@
 //! The job that computes the Results view of a run or of a comparison.
 
-use lockstep_scenario::{load, Program};
+use lockstep_scenario::{Program, load};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 

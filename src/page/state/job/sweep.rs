@@ -1,6 +1,6 @@
 //! The sizing job.
 
-use lockstep_analysis::sweep::{Sweep, DEFAULT_SEEDS};
+use lockstep_analysis::sweep::{DEFAULT_SEEDS, Sweep};
 use lockstep_scenario::Parameter;
 
 use super::{Job, Report};

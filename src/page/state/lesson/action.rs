@@ -8,9 +8,9 @@ use lockstep_sim::protocol::command::{Command, Label, MessageSpec};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::PopCommand;
 
-use super::scenario::{lang, Scenario};
-use super::stops::{stops, Stop};
-use crate::i18n::{catalogue, Locale};
+use super::scenario::{Scenario, lang};
+use super::stops::{Stop, stops};
+use crate::i18n::{Locale, catalogue};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Action {

@@ -5,8 +5,8 @@ use std::sync::OnceLock;
 
 use lockstep_sim::base::ids::Ms;
 
-use crate::i18n::picker::Chapter;
 use crate::i18n::Locale;
+use crate::i18n::picker::Chapter;
 use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::released;
 use crate::state::lesson::scenario::Scenario;
@@ -219,7 +219,9 @@ mod tests {
         let sequence = std::iter::successors(first, |place| next_of(place.lesson.id));
         let numbers: Vec<String> = sequence.map(|place| place.number_text()).collect();
         assert_eq!(numbers, (1..=12).map(|number| format!("C{number}")).collect::<Vec<_>>());
-        assert!(all().all(|place| place.section_name(Locale::En) != Chapter::More.name(Locale::En)));
+        assert!(
+            all().all(|place| place.section_name(Locale::En) != Chapter::More.name(Locale::En))
+        );
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use lockstep_scenario::Choice;
 
 use super::catalogue::LessonPosition;
-use super::scenario::{lang, Scenario};
+use super::scenario::{Scenario, lang};
 use crate::i18n::Locale;
 
 /// Returns a question's answers in the order in which they are shown, each with its index in the

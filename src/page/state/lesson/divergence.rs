@@ -5,7 +5,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use lockstep_view::compare::{Comparison, Side};
 
-use crate::state::slice::{percent, Status, EVENTS_PER_UNIT};
+use crate::state::slice::{EVENTS_PER_UNIT, Status, percent};
 
 /// Event limit of the search. Every lesson has fewer events.
 const MAX_EVENTS: usize = 120_000;

@@ -5,8 +5,8 @@ use lockstep_scenario::Focus;
 use lockstep_scenario::StepView;
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, TopicId};
 use lockstep_sim::runtime::names::TopicUse;
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_sim::world::subject::Subject;
 
 #[cfg(target_arch = "wasm32")]
 use crate::state::msg::Tab;

@@ -1,11 +1,11 @@
 //! The subject of a lesson question and the time at which its answer can be explained.
 
-use lockstep_analysis::explain::{reason, Reason, Run};
+use lockstep_analysis::explain::{Reason, Run, reason};
 use lockstep_scenario::{Lang, Program};
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::session::Session;
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_sim::world::subject::Subject;
 
 /// Returns the index of the step that reveals the answer: the first at or after the question.
 pub(crate) fn told_by(program: &Program, ask: usize) -> Option<usize> {

@@ -1,17 +1,17 @@
 //! Every lesson question leads to an explanation: of what is blocked when it is asked, or else at
 //! the time when its answer is decided.
 
-use lockstep_analysis::explain::{why, About, Run};
+use lockstep_analysis::explain::{About, Run, why};
 use lockstep_analysis::index::FactIndex;
-use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_i18n::sentence::Speaker;
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 
 use super::catalogue::LESSONS;
 use super::follower::Follower;
-use super::question::{about, decided_ms, tells, Relevance};
+use super::question::{Relevance, about, decided_ms, tells};
 use super::scenario::Scenario;
 
 fn explained(subject: Subject, group: GroupId) -> Option<About> {

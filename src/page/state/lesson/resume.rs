@@ -1,8 +1,8 @@
 //! The point at which the learner stopped, persisted in local storage.
 
 use super::answers::Answers;
-use super::catalogue::{core_course, next_of, LessonPosition};
-use super::progress::{export, Progress};
+use super::catalogue::{LessonPosition, core_course, next_of};
+use super::progress::{Progress, export};
 use super::stops::Stop;
 use crate::state::storage::{self, Area, Kind};
 

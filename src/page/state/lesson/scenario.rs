@@ -420,9 +420,11 @@ mod tests {
             let evidence = lockstep_scenario::Evidence::of(&session, new.program.until_ms, true);
             let verdicts = lockstep_scenario::check(&new.program, &evidence);
             assert!(!verdicts.is_empty());
-            assert!(verdicts
-                .iter()
-                .all(|verdict| verdict.finding.state == lockstep_scenario::State::Holds));
+            assert!(
+                verdicts
+                    .iter()
+                    .all(|verdict| verdict.finding.state == lockstep_scenario::State::Holds)
+            );
         }
     }
 

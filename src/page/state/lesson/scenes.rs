@@ -137,20 +137,12 @@ impl SceneId {
 
     /// Returns the stop that describes its outcome.
     pub(crate) fn outcome(self) -> Stop {
-        if self.is_switched {
-            Stop::Exercise
-        } else {
-            Stop::Step(1)
-        }
+        if self.is_switched { Stop::Exercise } else { Stop::Step(1) }
     }
 }
 
 impl Welcome {
     pub(crate) fn stop(self) -> Stop {
-        if self.phase == Phase::Ended {
-            self.scene.outcome()
-        } else {
-            OPENING
-        }
+        if self.phase == Phase::Ended { self.scene.outcome() } else { OPENING }
     }
 }

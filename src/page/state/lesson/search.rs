@@ -1,6 +1,6 @@
 //! The searchable text of the lessons.
 
-use super::catalogue::{LessonPosition, INDEX};
+use super::catalogue::{INDEX, LessonPosition};
 
 /// The keywords of each of [`INDEX`], one per line.
 const KEYWORDS: &[&str] = include!("generated/keywords.in");

@@ -5,7 +5,7 @@ use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
 use super::answers::Answers;
-use crate::state::teaching::slides::{slides, SlideKind};
+use crate::state::teaching::slides::{SlideKind, slides};
 
 /// The content of the caption area. Numbers are indices into the lesson's steps or questions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
-use super::catalogue::{listed, LessonPosition};
+use super::catalogue::{LessonPosition, listed};
 use crate::i18n::Locale;
 use crate::state::lesson::course_text::CourseText;
 

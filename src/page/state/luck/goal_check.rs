@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_analysis::order::{GroupOrder, OrderCheck, OrderVerdict};
-use lockstep_scenario::{achieved, load, Evidence, ExerciseVariation, Program};
+use lockstep_scenario::{Evidence, ExerciseVariation, Program, achieved, load};
 use lockstep_sim::session::Session;
 
 use super::{Doubt, Variation};

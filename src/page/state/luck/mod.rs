@@ -12,8 +12,8 @@ use lockstep_analysis::order::{Flaw, FlawKind, GroupOrder, Link, WeakLinks};
 use lockstep_sim::base::ids::{GroupId, SeriesId};
 use lockstep_sim::session::Session;
 
-use crate::i18n::order::OrderWords;
 use crate::i18n::Locale;
+use crate::i18n::order::OrderWords;
 pub(crate) use goal_check::{GoalCheck, Standing, WholeRun};
 pub(crate) use text::LuckText;
 pub(crate) use variation::Variation;
@@ -40,11 +40,7 @@ impl Doubt {
 
     pub(crate) fn heading(&self, locale: Locale) -> &'static str {
         let text = LuckText(locale);
-        if self.variation.is_some() {
-            text.only_this_time()
-        } else {
-            text.not_guaranteed()
-        }
+        if self.variation.is_some() { text.only_this_time() } else { text.not_guaranteed() }
     }
 
     /// Says what can happen.
@@ -54,7 +50,7 @@ impl Doubt {
             (Some(flaw), Some(Variation::Found(found))) => (flaw, found),
             (Some(flaw), _) => return OrderWords(locale).reason(flaw),
             (None, variation) => {
-                return variation.map(|own| own.effect(locale)).unwrap_or_default()
+                return variation.map(|own| own.effect(locale)).unwrap_or_default();
             }
         };
 

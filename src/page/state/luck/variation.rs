@@ -5,8 +5,8 @@ use lockstep_scenario::ExerciseVariation;
 use lockstep_sim::base::ids::Ms;
 
 use super::LuckText;
-use crate::i18n::order::OrderWords;
 use crate::i18n::Locale;
+use crate::i18n::order::OrderWords;
 use crate::state::lesson::scenario::lang;
 
 #[derive(Clone, Debug, PartialEq)]

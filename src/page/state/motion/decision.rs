@@ -115,11 +115,7 @@ impl Kind {
 
     /// Returns the progress at which its result becomes known.
     pub(super) fn resolves_at(self) -> f64 {
-        if matches!(self, Self::Request(_)) {
-            ANSWER_STARTS
-        } else {
-            0.0
-        }
+        if matches!(self, Self::Request(_)) { ANSWER_STARTS } else { 0.0 }
     }
 
     /// Whether a broker decides it on its own. A consumer or a producer decides the rest, apart from requests.
@@ -270,7 +266,7 @@ impl Reader<'_> {
             Fact::OffsetCorrected { corrected, .. } => Kind::OffsetCorrected(corrected),
             // A script has no listener, and its call is recorded only with the acknowledgement.
             Fact::HandlingStarted { client, .. } if is_scripted(self.run.world, client) => {
-                return None
+                return None;
             }
             Fact::HandlingStarted { client, msg, .. } if self.was_processed(client, msg) => {
                 Kind::Repeated

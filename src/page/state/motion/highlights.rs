@@ -4,7 +4,7 @@ use lockstep_analysis::explain::Run;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_view::itinerary::{waves_through_caches, waves_until_processed, Leg, Station};
+use lockstep_view::itinerary::{Leg, Station, waves_through_caches, waves_until_processed};
 
 use super::deadlines::Deadlines;
 use super::decision::{LatestDecisions, REMINDER_MS};
@@ -208,9 +208,10 @@ fn earlier_decisions(ahead: &Lookahead<'_>, first: usize, interest: &Interest) -
         let is_answer =
             matches!(run.facts[index].fact, Fact::LockRefused { .. } | Fact::LockGranted { .. });
         if (interest.is_live || is_answer)
-            && let Some(decision) = Decision::of(&run, index) {
-                latest.record(decision, run.world);
-            }
+            && let Some(decision) = Decision::of(&run, index)
+        {
+            latest.record(decision, run.world);
+        }
     }
 
     latest.0.retain(|(last, _)| match last.kind {

@@ -13,11 +13,11 @@ mod nodes;
 mod passage;
 mod recent;
 
-pub(crate) use decision::{Decision, Kind, Request, ANSWER_ENDS, ANSWER_STARTS};
+pub(crate) use decision::{ANSWER_ENDS, ANSWER_STARTS, Decision, Kind, Request};
 pub(crate) use highlights::Interest;
 pub(crate) use lines::Line;
 pub(crate) use live::{Moment, Upcoming};
 pub(crate) use lookahead::Lookahead;
 pub(crate) use nodes::Node;
-pub(crate) use passage::{Action, Motion, Passage, Playhead, Wait, TRANSITION_MS};
+pub(crate) use passage::{Action, Motion, Passage, Playhead, TRANSITION_MS, Wait};
 pub(crate) use recent::Recent;

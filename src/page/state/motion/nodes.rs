@@ -7,8 +7,8 @@
 use lockstep_sim::base::ids::{ClientId, MessageQueue};
 use lockstep_view::itinerary::Station;
 
-use super::highlights::{Content, Highlight};
 use super::Kind;
+use super::highlights::{Content, Highlight};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Node {

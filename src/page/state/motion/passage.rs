@@ -9,10 +9,10 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_view::itinerary::Leg;
 
-use super::highlights::{highlights, Content, Highlight};
+use super::highlights::{Content, Highlight, highlights};
 use super::nodes::NodeEvents;
-use super::{lines, Decision, Interest, Kind, Line, Lookahead, Node};
-use crate::state::lesson::stops::{place, Stop};
+use super::{Decision, Interest, Kind, Line, Lookahead, Node, lines};
+use crate::state::lesson::stops::{Stop, place};
 
 /// Real time in which one picture becomes another.
 pub(crate) const TRANSITION_MS: f64 = 400.0;
@@ -226,11 +226,7 @@ impl Passage {
 
 /// A change to the view of another consumer group needs time for its line.
 fn departure_ms(interest: &Interest) -> f64 {
-    if interest.new_group.is_some() {
-        lines::LEAST_LINE_MS
-    } else {
-        TRANSITION_MS
-    }
+    if interest.new_group.is_some() { lines::LEAST_LINE_MS } else { TRANSITION_MS }
 }
 
 /// Divides a stretch at as many of its highlights as have time.

@@ -1,12 +1,12 @@
 //! The Add menu. A new node is configured like the ones that the scenario has.
 
-use lockstep_scenario::{load, quote, write_time, Setup, SetupError, SetupItem, SetupKey};
+use lockstep_scenario::{Setup, SetupError, SetupItem, SetupKey, load, quote, write_time};
 use lockstep_sim::protocol::command::Command;
 use lockstep_view::actions::Draft;
 
-use super::controls::{Resolved, Situation};
 use super::Control;
-use super::{board, is_shop, Edit};
+use super::controls::{Resolved, Situation};
+use super::{Edit, board, is_shop};
 
 /// The settings that a new consumer group takes from the shown one, with their keywords.
 const INHERITED: [(SetupKey, &str); 4] = [
@@ -41,7 +41,7 @@ impl Situation<'_> {
             Addition::Slave => return self.increment(&setup, &SetupItem::Run, SetupKey::Slaves),
             // In an unused system, nobody has to wait for the clients to poll their routes.
             Addition::Broker if !has_messages => {
-                return self.increment(&setup, &SetupItem::Run, SetupKey::Brokers)
+                return self.increment(&setup, &SetupItem::Run, SetupKey::Brokers);
             }
             Addition::Broker => {
                 let name = self.free_name("broker-", 2);

@@ -16,7 +16,7 @@ use lockstep_view::actions::Draft;
 
 use super::controls::TRAFFIC_GROUPS;
 use super::orders::Orders;
-use super::{clients, Allowed, Clients, Concern, Order};
+use super::{Allowed, Clients, Concern, Order, clients};
 
 /// The steppers end at these values. Setup allows more.
 pub(crate) const MAX_QUEUES: u16 = 16;
@@ -149,7 +149,7 @@ fn capacity(
             Process::Classic(_) if index >= queues => 0,
             Process::Classic(client) => client.threads,
             Process::Grpc(client) if client.kind == GrpcKind::Simple(SimpleMode::Scripted) => {
-                return None
+                return None;
             }
             Process::Grpc(client) => client.threads,
         });

@@ -10,14 +10,14 @@ use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::{
-    available_actions, ActionCategory, ActionTarget, AvailableAction, Draft,
+    ActionCategory, ActionTarget, AvailableAction, Draft, available_actions,
 };
 
 use super::consequence::MAX_MESSAGES;
 use super::orders::TAG;
 use super::tuning::{INVISIBLE_DURATION, LEASE, PROXY_INVISIBLE_TIME};
-use super::{recoveries, Concern, Tuning};
-use super::{setting_control, Board, Clients, Control, SendStyle};
+use super::{Board, Clients, Control, SendStyle, setting_control};
+use super::{Concern, Tuning, recoveries};
 
 /// The number of orders without a button that a producer's card shows at first.
 const COMMON_ORDERS: usize = 3;
@@ -80,11 +80,7 @@ impl Card {
     }
 
     fn section(&mut self, is_common: bool) -> &mut CardSection {
-        if is_common {
-            &mut self.common
-        } else {
-            &mut self.more
-        }
+        if is_common { &mut self.common } else { &mut self.more }
     }
 
     fn add_actions(&mut self, actions: Vec<AvailableAction>) {
@@ -99,7 +95,7 @@ impl Card {
                 (_, ActionCategory::Mend) => true,
                 (Command::StopConsumer { how, .. }, _) => *how != StopKind::Silent,
                 (Command::StartConsumer { .. } | Command::Pop(PopCommand::Start { .. }), _) => {
-                    continue
+                    continue;
                 }
                 (Command::SetGroup { .. }, _) => false,
                 (_, ActionCategory::Fault) => !has_fault,

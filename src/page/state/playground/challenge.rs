@@ -6,13 +6,13 @@ pub(super) mod outlook;
 
 use std::rc::Rc;
 
-use lockstep_scenario::{achieved, evaluate, Evidence, PlaygroundControl, State, Text};
+use lockstep_scenario::{Evidence, PlaygroundControl, State, Text, achieved, evaluate};
 use lockstep_sim::base::ids::Ms;
 
-use super::{board, Observed, STARTER_READY_MS};
-use crate::i18n::live::ChallengeText;
+use super::{Observed, STARTER_READY_MS, board};
 use crate::i18n::Locale;
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::i18n::live::ChallengeText;
+use crate::state::lesson::scenario::{Scenario, lang};
 
 /// The built-in challenges. Links, tracks and stored results refer to them by number, from 1, so a
 /// new one goes at the end.

@@ -1,7 +1,7 @@
 //! The switch between the 4.x (remoting) and the 5.x (gRPC) clients, which converts the producers,
 //! the topics and the consumer groups of a source together.
 
-use lockstep_scenario::{load, Setup, SetupEdit, SetupError, SetupItem, SetupKey};
+use lockstep_scenario::{Setup, SetupEdit, SetupError, SetupItem, SetupKey, load};
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::{Command, GroupSetting, Label};
@@ -58,11 +58,7 @@ impl Clients {
 
     /// Classifies a value of [`SetupKey::Client`].
     pub(super) fn of_consumer(kind: &str) -> Self {
-        if kind == Self::Remoting.consumer() {
-            Self::Remoting
-        } else {
-            Self::Grpc
-        }
+        if kind == Self::Remoting.consumer() { Self::Remoting } else { Self::Grpc }
     }
 
     /// Returns the value of [`SetupKey::Client`] for their push consumer.

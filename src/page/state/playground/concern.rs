@@ -42,7 +42,7 @@ impl Concern {
             Consequence::Failing { .. } => Self::Failures,
             Consequence::Stalled { reason, .. } => match reason {
                 Reason::Scheduled { .. } | Reason::Wheel { .. } | Reason::Rebalancing { .. } => {
-                    return None
+                    return None;
                 }
                 Reason::Passed { .. } | Reason::NotReadable { .. } => Self::Loss,
                 Reason::Behind { doing: Doing::Handled { .. }, .. } => Self::Backlog,

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::explain::{reason, Reason, Run};
+use lockstep_analysis::explain::{Reason, Run, reason};
 use lockstep_scenario::{
-    set_traffic, PlaygroundControl, Setup, SetupEdit, SetupError, SetupItem, SetupKey, Traffic,
+    PlaygroundControl, Setup, SetupEdit, SetupError, SetupItem, SetupKey, Traffic, set_traffic,
 };
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId, ProducerId, TopicId};
 use lockstep_sim::base::listener::Outcome;
@@ -13,15 +13,15 @@ use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRu
 use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand};
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
-use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, Draft};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::{ActionCategory, ActionTarget, Draft, available_actions};
 
-use super::actions::{source_with, Script};
+use super::actions::{Script, source_with};
 use super::fix::Fix;
-use super::{board, orders, Addition, Clients, Conversion, SendStyle};
-use super::{is_shop, Replay, Tuning, STEP_TIMES};
+use super::{Addition, Clients, Conversion, SendStyle, board, orders};
 use super::{Mark, Revision};
+use super::{Replay, STEP_TIMES, Tuning, is_shop};
 use crate::state::luck::Variation;
 use crate::state::message::is_failure;
 
@@ -167,7 +167,7 @@ impl Situation<'_> {
             Control::StartHost(host) => self.first_action(*host, ActionCategory::Mend),
             Control::Set(item, key, value) => return self.set(item, *key, value),
             Control::Fix(fix) => {
-                return Ok((Edit::Rewrite(fix.source.clone()), Some(Change::Fix(Rc::clone(fix)))))
+                return Ok((Edit::Rewrite(fix.source.clone()), Some(Change::Fix(Rc::clone(fix)))));
             }
             Control::Vary(variation) => {
                 let text = variation.apply(self.text).ok_or(SetupError::NotFound)?;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use lockstep_sim::processed::Mark;
 
-use super::consequence::{problems, Claim, Consequence};
 use super::Observed;
+use super::consequence::{Claim, Consequence, problems};
 
 /// The totals of the Processed rows of all consumer groups, and the sends that reached no row.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use lockstep_analysis::explain::Run;
 use lockstep_i18n::sentence::Speaker;
-use lockstep_scenario::{extend_run, Setup, SetupError, SetupKey, RUN_EXTENSION_MS};
+use lockstep_scenario::{RUN_EXTENSION_MS, Setup, SetupError, SetupKey, extend_run};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::protocol::command::Command;
 
-use super::actions::{source_with, Script};
+use super::actions::{Script, source_with};
 use super::challenge::authorship::Authorship;
 use super::challenge::outlook::{Attempts, Outlook};
 use super::controls::{Change, Situation};
@@ -18,8 +18,8 @@ use super::fix::{self, Fix, TriedFix};
 use super::luck::{self, LuckWatch};
 use super::sentence::{LastChange, Narrator, Without};
 use super::{
-    board, skip, Allowed, Asked, Board, Concern, Control, Counters, EarlierRow, Edit, GoalState,
-    Headline, Observed, Replay, Why,
+    Allowed, Asked, Board, Concern, Control, Counters, EarlierRow, Edit, GoalState, Headline,
+    Observed, Replay, Why, board, skip,
 };
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;

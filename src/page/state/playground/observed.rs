@@ -1,6 +1,6 @@
 //! A run at one instant, with the data that is derived from its facts.
 
-use lockstep_analysis::explain::{reason, Reason, Run};
+use lockstep_analysis::explain::{Reason, Run, reason};
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;

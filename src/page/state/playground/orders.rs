@@ -9,9 +9,9 @@ use lockstep_view::actions::Draft;
 use lockstep_view::diagram::hue;
 
 use super::board::labels;
-use super::{is_shop, ControlText};
+use super::{ControlText, is_shop};
 use crate::i18n::Locale;
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::scenario::{Scenario, lang};
 
 /// The number of send buttons of the first producer. Each further producer has one.
 const BUTTONS: usize = 3;

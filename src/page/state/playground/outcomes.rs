@@ -7,8 +7,8 @@ use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::processed::{Entry, Mark, Row};
 use lockstep_sim::protocol::command::Label;
 
-use super::consequence::Consequence;
 use super::Observed;
+use super::consequence::Consequence;
 use crate::state::message::MessageState;
 
 /// Most entries of a row whose times and consumers are compared.

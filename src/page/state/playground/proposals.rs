@@ -1,15 +1,15 @@
 //! The lesson steps that "Make a lesson" proposes: each action of a run, and what followed from it.
 
-use lockstep_scenario::{load, Program};
+use lockstep_scenario::{Program, load};
 use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::protocol::command::Command;
 
 use super::actions::Script;
 use super::consequence::blame::is_routine;
-use super::{skip, Experiment, Present, Replay, Report};
-use crate::i18n::sentence::Speaker;
+use super::{Experiment, Present, Replay, Report, skip};
 use crate::i18n::Locale;
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::i18n::sentence::Speaker;
+use crate::state::lesson::scenario::{Scenario, lang};
 
 const MAX_STEPS: usize = 12;
 /// An action's step shows the run this much later, when its first effect is visible.

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use lockstep_scenario::{evaluate, load, Evidence, State};
+use lockstep_scenario::{Evidence, State, evaluate, load};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 

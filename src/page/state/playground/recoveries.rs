@@ -1,6 +1,6 @@
 //! The steps that remedies ask of an operator, beyond the actions of the menus.
 
-use lockstep_analysis::explain::{reason, Reason, Run};
+use lockstep_analysis::explain::{Reason, Run, reason};
 use lockstep_sim::base::ids::{GroupId, MsgId, TopicId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;

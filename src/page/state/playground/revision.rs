@@ -1,6 +1,6 @@
 //! Edits of an action on the timeline.
 
-use lockstep_analysis::counterfactual::{source_with_change, Change};
+use lockstep_analysis::counterfactual::{Change, source_with_change};
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::span;
 use lockstep_scenario::load;
@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule};
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 
-use super::{board, ControlText, Mark};
+use super::{ControlText, Mark, board};
 
 const QUEUE_COUNTS: [u16; 5] = [1, 2, 3, 4, 8];
 const DELAY_LEVELS: [u8; 3] = [0, 2, 3];

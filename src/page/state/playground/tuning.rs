@@ -1,13 +1,13 @@
 //! The settings that remedies change and Setup has no field for.
 
-use lockstep_analysis::counterfactual::{source_with_change, Change};
+use lockstep_analysis::counterfactual::{Change, source_with_change};
 use lockstep_scenario::load;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 /// A duration, with RocketMQ's name for it and the values that a card offers.
@@ -92,7 +92,7 @@ impl Tuning {
                     }
                     None => &OF_CLASSIC_CONSUMERS,
                     Some(GrpcKind::Simple(SimpleMode::Loops { invisible_ms, .. })) => {
-                        return vec![(INVISIBLE_DURATION, invisible_ms)]
+                        return vec![(INVISIBLE_DURATION, invisible_ms)];
                     }
                     Some(_) => &[],
                 }

@@ -3,18 +3,18 @@
 pub(super) mod cause;
 
 use lockstep_analysis::diagnose::{Cause, Finding};
-use lockstep_analysis::explain::{why, About, Bound, Reason, Rule};
+use lockstep_analysis::explain::{About, Bound, Reason, Rule, why};
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::processed::Mark;
 use lockstep_sim::protocol::command::Command;
 
-use super::consequence::Consequence;
 use super::Observed;
 use super::OutcomeText;
+use super::consequence::Consequence;
+use crate::i18n::Locale;
 use crate::i18n::live::ConsequenceText;
 use crate::i18n::sentence::Speaker;
-use crate::i18n::Locale;
 
 const CONCURRENCY: &str = "core-01-why-order-matters";
 const MESSAGE_GROUPS: &str = "core-02-message-groups";

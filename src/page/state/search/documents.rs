@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use super::index::Passage;
 use super::Target;
+use super::index::Passage;
 use crate::i18n::Locale;
-use crate::state::lesson::catalogue::{listed, LessonPosition};
+use crate::state::lesson::catalogue::{LessonPosition, listed};
 use crate::state::lesson::scenario::lang;
 use crate::state::playground::{Challenge, Question};
-use crate::state::teaching::track::{built_in, Track, UNLISTED};
+use crate::state::teaching::track::{Track, UNLISTED, built_in};
 
 const TITLE_WEIGHT: f32 = 3.0;
 const FIRST_KEYWORD_WEIGHT: f32 = 5.0;

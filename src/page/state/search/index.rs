@@ -69,10 +69,12 @@ impl Index {
             let name = Term::Name(word.clone());
             if self.postings.contains_key(&name) {
                 *term = name;
-            } else if range.end == query.len() && word.len() >= MIN_PREFIX_BYTES
-                && let Some(completed) = self.complete(&word) {
-                    *term = completed.clone();
-                }
+            } else if range.end == query.len()
+                && word.len() >= MIN_PREFIX_BYTES
+                && let Some(completed) = self.complete(&word)
+            {
+                *term = completed.clone();
+            }
         }
         terms
     }
@@ -141,11 +143,7 @@ impl Index {
         let with_term = self.postings.get(term).map_or(0, Vec::len) as f32;
         let without_term = self.lengths.len() as f32 - with_term;
         let rarity = (1.0 + (without_term + 0.5) / (with_term + 0.5)).ln();
-        if matches!(term, Term::Pair(..)) {
-            rarity * PAIR_WEIGHT
-        } else {
-            rarity
-        }
+        if matches!(term, Term::Pair(..)) { rarity * PAIR_WEIGHT } else { rarity }
     }
 }
 

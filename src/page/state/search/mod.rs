@@ -16,9 +16,9 @@ use index::Index;
 use lockstep_scenario::Text;
 use terms::Occurrence;
 
-use crate::i18n::glossary::{pieces, Piece, Term};
 use crate::i18n::Locale;
-use crate::state::lesson::catalogue::{listed, LessonPosition};
+use crate::i18n::glossary::{Piece, Term, pieces};
+use crate::state::lesson::catalogue::{LessonPosition, listed};
 use crate::state::lesson::scenario::lang;
 use crate::state::playground::{Challenge, Question};
 

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 use lockstep_view::compare::{Runs, Side};
 
-use super::slice::{percent, Status, EVENTS_PER_UNIT};
+use super::slice::{EVENTS_PER_UNIT, Status, percent};
 
 /// Maximum number of events that a search for a fact runs.
 const MAX_SEARCH_EVENTS: usize = 1_000_000;

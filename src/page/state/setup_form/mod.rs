@@ -9,9 +9,9 @@ mod traffic;
 use std::rc::Rc;
 
 use lockstep_scenario::{
-    replace_traffic, traffic_from_start, Setup, SetupEdit, SetupError, SetupItem, SetupKey,
+    Setup, SetupEdit, SetupError, SetupItem, SetupKey, replace_traffic, traffic_from_start,
 };
-pub(crate) use traffic::{TrafficFields, TrafficInput, MAX_GROUPS};
+pub(crate) use traffic::{MAX_GROUPS, TrafficFields, TrafficInput};
 
 /// What the user has entered.
 #[derive(Clone, Debug, Default, PartialEq)]

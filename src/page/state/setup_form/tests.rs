@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use lockstep_scenario::{load, set_traffic, Setup, SetupEdit, SetupKey as Key, Traffic};
+use lockstep_scenario::{Setup, SetupEdit, SetupKey as Key, Traffic, load, set_traffic};
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::Selector;

@@ -1,6 +1,6 @@
 //! The traffic fields of the Setup form.
 
-use lockstep_scenario::{Setup, SetupItem, SetupKey, Traffic, MAX_TRAFFIC_RATE};
+use lockstep_scenario::{MAX_TRAFFIC_RATE, Setup, SetupItem, SetupKey, Traffic};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::distribution::{Distribution, MAX_EXPONENT};
 use serde::{Deserialize, Serialize};
@@ -58,11 +58,10 @@ impl TrafficFields {
         // A load with `skew` keeps it until an exponent is entered.
         let kept = base.distribution;
         let has_skew = matches!(kept, Distribution::Skew(1..));
-        let zipf =
-            typed
-                .zipf
-                .clone()
-                .unwrap_or_else(|| if has_skew { String::new() } else { base.skew() });
+        let zipf = typed
+            .zipf
+            .clone()
+            .unwrap_or_else(|| if has_skew { String::new() } else { base.skew() });
         // A load in the source may be faster than the form allows.
         let max_rate = MAX_TRAFFIC_RATE.max(base.per_second);
         let per_second = rate.trim().parse().ok().filter(|rate| (1..=max_rate).contains(rate));

@@ -17,7 +17,7 @@ use std::cell::RefCell;
 #[cfg(target_arch = "wasm32")]
 use browser as backend;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use browser::{watch, Watcher};
+pub(crate) use browser::{Watcher, watch};
 #[cfg(not(target_arch = "wasm32"))]
 use in_memory as backend;
 

@@ -1,5 +1,5 @@
-use super::in_memory::{get, in_other_tab, set_full};
 use super::Area::Shared;
+use super::in_memory::{get, in_other_tab, set_full};
 use super::*;
 
 const DOCUMENT: Kind =

@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, RecordId};
-use lockstep_sim::nodes::broker::pop::order_info::OrderRules;
 use lockstep_sim::nodes::broker::Broker;
+use lockstep_sim::nodes::broker::pop::order_info::OrderRules;
 use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::message::{IndexEntry, Record};
 use lockstep_sim::runtime::names::{HALF_TOPIC, SCHEDULE_TOPIC, WHEEL_TOPIC};

@@ -14,7 +14,7 @@ use lockstep_sim::base::ids::{
 use lockstep_sim::world::World;
 
 pub(crate) use broker::{BrokerState, LockHolder};
-pub(crate) use consumer::{is_scripted, ConsumerState, Liveness, ThreadPool};
+pub(crate) use consumer::{ConsumerState, Liveness, ThreadPool, is_scripted};
 pub(crate) use process_queue::{Call, Gate, Hindrance, Renewal, Step};
 pub(crate) use producer::ProducerState;
 

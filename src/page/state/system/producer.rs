@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, ProducerId, ProxyId, TopicId};
-use lockstep_sim::nodes::producer::{selected_index, Producer};
+use lockstep_sim::nodes::producer::{Producer, selected_index};
 use lockstep_sim::protocol::command::{Selector, SendMode};
 
 use super::SystemState;

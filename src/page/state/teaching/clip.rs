@@ -4,8 +4,8 @@ use lockstep_sim::base::ids::Ms;
 
 use crate::i18n::Locale;
 use crate::state::lesson::choices::shown_choices;
-use crate::state::lesson::scenario::{lang, Scenario};
-use crate::state::lesson::stops::{stops, Stop};
+use crate::state::lesson::scenario::{Scenario, lang};
+use crate::state::lesson::stops::{Stop, stops};
 
 pub(crate) const MAX_CLIP_MINUTES: u32 = 3;
 

@@ -11,8 +11,8 @@ use super::course::Course;
 use super::position::Position;
 use super::slides::Slide;
 use super::stopwatch::Stopwatch;
-use super::track::link::LinkedSlide;
 use super::track::Track;
+use super::track::link::LinkedSlide;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::playground::Challenge;
 

@@ -2,11 +2,11 @@
 //! the same alternative spellings as in a scenario.
 
 use lockstep_scenario::spelling::{is_fence, is_invisible, is_line_break, normalize_value};
-use lockstep_scenario::{nearest, Diagnostic};
+use lockstep_scenario::{Diagnostic, nearest};
 
-use crate::i18n::diagnostics::sentence;
 use crate::i18n::Locale;
-use crate::state::lesson::catalogue::{self, LessonPosition, INDEX};
+use crate::i18n::diagnostics::sentence;
+use crate::state::lesson::catalogue::{self, INDEX, LessonPosition};
 use crate::state::teaching::text::FileText;
 
 /// The version of progress files, and the first version of track files.

@@ -1,6 +1,6 @@
 //! Splits the source of a lesson into statements that can be removed whole.
 
-use lockstep_scenario::{normalize, parse, LineKind};
+use lockstep_scenario::{LineKind, normalize, parse};
 
 /// A line with its continuation lines and its translation.
 pub(super) struct Paragraph {

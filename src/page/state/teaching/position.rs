@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lockstep_scenario::Text;
 
 use super::course::Course;
-use super::slides::{notes, slides_with, Slide, SlideKind};
+use super::slides::{Slide, SlideKind, notes, slides_with};
 use super::track::{Content, Item, NoteTarget, TextSlide};
 use crate::state::lesson::scenario::Scenario;
 use crate::state::playground::Challenge;

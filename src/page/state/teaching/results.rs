@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::format::{
-    canonical, find_lesson, first_word, header, lines, read, shortened, split_comment, split_word,
-    whole_number, ErrorKind, FormatError, VERSION,
+    ErrorKind, FormatError, VERSION, canonical, find_lesson, first_word, header, lines, read,
+    shortened, split_comment, split_word, whole_number,
 };
-use crate::i18n::tracks::ResultsText;
 use crate::i18n::Locale;
+use crate::i18n::tracks::ResultsText;
 use crate::state::teaching::text::FileText;
 
 const KEYWORDS: &[&str] = &["lesson", "answer"];
@@ -245,8 +245,7 @@ mod tests {
         let file = "progress 1\nlesson 5.1 completed\n";
         assert_eq!(report(file), "Imported the results of 1 lesson.");
         let misspelt = report(&format!("{file}lesson 05-1-poison-mesage started\n"));
-        let expected =
-            "Imported the results of 1 lesson. 1 lesson is not in the lesson list or in \
+        let expected = "Imported the results of 1 lesson. 1 lesson is not in the lesson list or in \
                         your tracks: “05-1-poison-mesage”.";
         assert!(misspelt.starts_with(expected), "{misspelt}");
     }

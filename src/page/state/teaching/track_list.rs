@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::format::FormatError;
 use super::store;
-use super::track::{built_in, Track, UNLISTED};
+use super::track::{Track, UNLISTED, built_in};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Entry {

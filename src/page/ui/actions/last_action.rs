@@ -13,7 +13,7 @@ use crate::i18n::sentence::Speaker;
 use crate::state::actions::LastAction;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 
 /// Display time in wall-clock ms. Undo remains available in the menus afterwards.
 const DISPLAY_MS: u32 = 8_000;

@@ -8,15 +8,15 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::{
-    available_actions, behind, machinery, ActionCategory, ActionTarget, AvailableAction,
+    ActionCategory, ActionTarget, AvailableAction, available_actions, behind, machinery,
 };
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::{group, name, with_run};
+use crate::i18n::Locale;
 use crate::i18n::actions::ManualActionText;
 use crate::i18n::sentence::Speaker;
-use crate::i18n::Locale;
 use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;

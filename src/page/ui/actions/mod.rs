@@ -33,7 +33,7 @@ use crate::state::msg::Msg;
 use crate::state::run::RunData;
 use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 
 /// Properties of [`ActionsDialog`].
 #[derive(Clone, Debug, PartialEq, Properties)]

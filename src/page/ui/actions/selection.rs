@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, AvailableAction};
+use lockstep_view::actions::{ActionCategory, ActionTarget, AvailableAction, available_actions};
 use yew::prelude::*;
 
 use super::{group, name, with_run};

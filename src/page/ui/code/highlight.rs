@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::state::code::syntax::{self, Syntax};
 use crate::state::code::Part;
+use crate::state::code::syntax::{self, Syntax};
 
 /// Renders a line of the pane, with the places at which it may wrap.
 pub(super) fn line(part: Part, code: &str) -> Html {

@@ -10,7 +10,7 @@ mod text;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-pub(crate) use button::{use_has_code, CodeButton, BUTTON};
+pub(crate) use button::{BUTTON, CodeButton, use_has_code};
 use lockstep_i18n::code::Omission;
 use lockstep_sim::base::ids::GroupId;
 use part::CodePart;
@@ -19,12 +19,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::i18n::focus_view::FocusText;
-use crate::state::code::{calls, Clients, Code, Part};
-use crate::state::focus_view::{use_focus_view, Request};
+use crate::state::code::{Clients, Code, Part, calls};
+use crate::state::focus_view::{Request, use_focus_view};
 use crate::state::frame::Frame;
 use crate::ui::download::save_site_file;
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::prose::producer_name;
 
 const STYLE: &str = include_str!("../../../../www/styles/code.css");

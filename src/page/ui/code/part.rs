@@ -12,7 +12,7 @@ use crate::i18n::summary::SummaryText;
 use crate::state::code::{Code, Marker, Part};
 use crate::state::frame::Frame;
 use crate::ui::copy::CopyButton;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::prose::{chip, prose};
 
 /// The number of tokens beside a line. More become a count.

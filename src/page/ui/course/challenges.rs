@@ -5,14 +5,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::links::follow;
-use crate::i18n::live::ChallengeText;
 use crate::i18n::Locale;
+use crate::i18n::live::ChallengeText;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::solved::SolvedExercises;
 use crate::state::playground::Challenge;
-use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::context::{Request, use_teaching};
 use crate::ui::focus;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::storage::use_stored;
 
 #[derive(PartialEq, Properties)]

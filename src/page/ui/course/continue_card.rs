@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::lessons::Lessons;
 use super::library::focus_library;
-use crate::i18n::focus_view::FocusText;
 use crate::i18n::Locale;
+use crate::i18n::focus_view::FocusText;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::core_course;
@@ -16,7 +16,7 @@ use crate::state::lesson::resume::ResumePoint;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::ui::diagram::Diagram;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::shell_text::Shell;
 use crate::ui::workbench::panel::prose;
 

@@ -5,15 +5,15 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::links::follow;
-use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
+use crate::i18n::picker::PickerText;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::lesson::results::{Results, Token};
 use crate::state::lesson::resume::ResumePoint;
 use crate::state::lesson::solved::SolvedExercises;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::token::{Face, Hue};
 
 const TOKEN_SIZE: (f64, f64) = (62.0, 52.0);

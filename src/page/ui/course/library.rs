@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::filter::Filter;
 use super::lessons::Lessons;
-use crate::state::lesson::catalogue::{all, LessonPosition};
+use crate::state::lesson::catalogue::{LessonPosition, all};
 use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::symptom::Symptom;
 use crate::ui::focus;

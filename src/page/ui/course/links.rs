@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::i18n::Locale;
-use crate::state::focus_view::{use_focus_view, Request};
+use crate::state::focus_view::{Request, use_focus_view};
 use crate::state::lesson::course_text::CourseText;
-use crate::state::teaching::context::{self as teaching, use_teaching, Dialog};
+use crate::state::teaching::context::{self as teaching, Dialog, use_teaching};
 
 /// Returns the click handler of a link that the app follows itself. A click with a modifier key is
 /// left to the browser, which opens another tab or window.

@@ -11,6 +11,6 @@ mod search;
 mod search_results;
 
 pub(crate) use challenges::Challenges;
-pub(crate) use links::{follow, CourseLink, TeachButton};
+pub(crate) use links::{CourseLink, TeachButton, follow};
 pub(crate) use page::CoursePage;
 pub(crate) use search_results::{Props as SearchProps, SearchResults};

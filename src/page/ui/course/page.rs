@@ -5,33 +5,33 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::SearchProps;
 use super::continue_card::ContinueCard;
 use super::filter::Filter;
 use super::lessons::{Lessons, Record};
 use super::library::Library;
 use super::links::TeachButton;
 use super::search::{focus_search, search};
-use super::SearchProps;
-use crate::i18n::tracks::ResultsText;
 use crate::i18n::Locale;
-use crate::state::focus_view::{use_focus_view, Request};
+use crate::i18n::tracks::ResultsText;
+use crate::state::focus_view::{Request, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::core_course;
 use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::scenario::lang;
 use crate::state::msg::Msg;
-use crate::state::teaching::context::{self as teaching, use_teaching, Dialog};
+use crate::state::teaching::context::{self as teaching, Dialog, use_teaching};
 use crate::state::teaching::joined::JoinedTrack;
 use crate::ui::focus;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::keys::is_typing;
-use crate::ui::lazy::{lazy, Part};
+use crate::ui::lazy::{Part, lazy};
 use crate::ui::notice::notice;
 use crate::ui::page_header::{HeaderText, PageHeader};
 use crate::ui::storage::use_stored;
 use crate::ui::track::OrderSummaryText;
-use crate::ui::welcome::text::WelcomeText;
 use crate::ui::welcome::ScenesText;
+use crate::ui::welcome::text::WelcomeText;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -4,12 +4,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
+use crate::i18n::picker::PickerText;
 use crate::state::lesson::course_text::CourseText;
 use crate::state::search::MAX_QUERY_CHARS;
 use crate::ui::focus;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::keys::is_enter;
 
 fn element(selector: &str) -> Option<Element> {

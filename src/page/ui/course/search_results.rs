@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use super::lessons::Lessons;
-use crate::i18n::{number, Locale};
-use crate::state::search::{find, find_terms, Excerpt, Hit, Target, MAX_QUERY_CHARS};
-use crate::ui::icon::{icon, Icon};
+use crate::i18n::{Locale, number};
+use crate::state::search::{Excerpt, Hit, MAX_QUERY_CHARS, Target, find, find_terms};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::welcome::text::WelcomeText;
 
 #[derive(PartialEq, Properties)]

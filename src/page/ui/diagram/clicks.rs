@@ -6,7 +6,7 @@ use lockstep_view::compare::Side;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::diagram::keyboard::{moved, Arrow};
+use crate::diagram::keyboard::{Arrow, moved};
 use crate::diagram::scene::Scene;
 use crate::state::focus_view::Request;
 use crate::state::frame::Frame;

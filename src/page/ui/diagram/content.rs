@@ -3,15 +3,15 @@
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::{Party, TopicId};
-use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
+use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
 use super::component::Props;
 use super::drawing::{draw, topic, viewport};
 use crate::diagram::motion::Drawing;
 use crate::diagram::outline::Outline;
-use crate::diagram::scene::{inside, Cue, Invitation, Target};
+use crate::diagram::scene::{Cue, Invitation, Target, inside};
 use crate::state::focus_view::FocusView;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
-use super::clicks::{is_enter_on_diagram, select, select_by_arrow, use_clicks, WorkbenchHandlers};
+use super::clicks::{WorkbenchHandlers, is_enter_on_diagram, select, select_by_arrow, use_clicks};
 use super::component::Props;
 use super::content::Content;
 use crate::state::focus_view::{FocusView, Request};

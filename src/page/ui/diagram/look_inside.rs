@@ -7,11 +7,11 @@ use yew::prelude::*;
 
 use crate::diagram::layout::{Anchor, Area as _, Picture, Shape};
 use crate::diagram::scene::inside::InsideText;
-use crate::i18n::focus_view::{FocusText, SceneText};
 use crate::i18n::Locale;
-use crate::state::focus_view::{use_focus_view, Request};
+use crate::i18n::focus_view::{FocusText, SceneText};
+use crate::state::focus_view::{Request, use_focus_view};
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct OpenProps {

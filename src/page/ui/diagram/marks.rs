@@ -4,7 +4,7 @@ use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
 use crate::diagram::layout::{Anchor, Area as _, Picture, Shape};
-use crate::diagram::svg::{num, Path};
+use crate::diagram::svg::{Path, num};
 use crate::state::flow::Flow;
 use crate::state::frame::Frame;
 use crate::ui::draw::Draw;

@@ -8,9 +8,9 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
-use super::details::{Details, HostDetails, CARD_BUTTON};
+use super::details::{CARD_BUTTON, Details, HostDetails};
 use super::lifecycle::{LifecycleBar, LifecycleStrip};
-use super::look_inside::{in_words, CloseButton};
+use super::look_inside::{CloseButton, in_words};
 use super::scrolling;
 use super::time_chart::StepChart;
 use crate::diagram::geometry::Rect;
@@ -25,7 +25,7 @@ use crate::i18n::focus_view::SceneText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::focus;
-use crate::ui::lazy::{lazy, Part};
+use crate::ui::lazy::{Part, lazy};
 
 pub(crate) struct Overlay<'a> {
     pub scene: &'a Scene,

@@ -6,12 +6,12 @@ use lockstep_view::actions::ActionTarget;
 
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
-    truncated, Align, Area as _, Glyph, Item, Metrics, Picture, Shape, Style,
+    Align, Area as _, Glyph, Item, Metrics, Picture, Shape, Style, truncated,
 };
 use crate::diagram::scene::{Chip, Tone};
 use crate::diagram::svg::num;
-use crate::ui::draw::{classes, Draw, Timed};
-use crate::ui::token::{tick, Face, Hue};
+use crate::ui::draw::{Draw, Timed, classes};
+use crate::ui::token::{Face, Hue, tick};
 
 /// Draws the items that reach into a range of heights. `selection` gets a ring.
 pub(crate) fn draw(picture: &Picture, selection: Option<ActionTarget>, range: Range<f64>) -> Draw {

@@ -6,11 +6,11 @@ use web_sys::{Document, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::platform::paint::Timed;
-use crate::state::focus_view::{use_focus_view, Request};
+use crate::state::focus_view::{Request, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize};
 use crate::ui::embed::text::EmbedText;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::shell_text::Shell;
 use crate::ui::time_slider::{room, use_slider};
 use crate::ui::workbench::timeline::text::TransportText;

@@ -17,8 +17,8 @@ use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Notice};
 use crate::ui::diagram::Diagram;
 use crate::ui::embed::text::EmbedText;
-use crate::ui::icon::{icon, Icon};
-use crate::ui::lazy::{lazy, Part};
+use crate::ui::icon::{Icon, icon};
+use crate::ui::lazy::{Part, lazy};
 use crate::ui::notice::notice;
 use controls::Controls;
 

@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Element, HtmlElement, Node, SvgElement};
 
-use super::svg::{pattern_id, plain_value, Sheet, Theme, Writer};
+use super::svg::{Sheet, Theme, Writer, pattern_id, plain_value};
 use crate::diagram::svg::num;
-use crate::platform::viewport::{client_rect, svg_length_correction, text_measurer, Rect};
+use crate::platform::viewport::{Rect, client_rect, svg_length_correction, text_measurer};
 
 /// Properties of shapes and text, with the values that need no attribute.
 const PAINT: [(&str, &str); 9] = [
@@ -340,5 +340,7 @@ fn font_face() -> Option<String> {
     let data = web_sys::window()?
         .btoa(&String::from_iter(FONT_FILE.iter().copied().map(char::from)))
         .ok()?;
-    Some(format!("@font-face{{font-family:Inter;font-weight:400 700;src:url(data:font/woff2;base64,{data})}}"))
+    Some(format!(
+        "@font-face{{font-family:Inter;font-weight:400 700;src:url(data:font/woff2;base64,{data})}}"
+    ))
 }

@@ -8,7 +8,7 @@ use super::capture::Capture;
 use super::file_stem;
 use super::gif::Gif;
 use super::png::pixels;
-use crate::i18n::{clock, Locale};
+use crate::i18n::{Locale, clock};
 use crate::platform::flush_render;
 use crate::state::teaching::clip::Caption;
 use crate::state::teaching::context::Drawing;

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::i18n::catalogue;
 use crate::state::frame::Frame;
 use crate::state::teaching::clip::{ClipRange, ClipStatus, MAX_CLIP_MINUTES};
-use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::context::{Request, use_teaching};
 
 /// The length of the period that the form proposes.
 const PROPOSED_MS: Ms = 90_000;

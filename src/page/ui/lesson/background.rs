@@ -10,7 +10,7 @@ use crate::state::lesson::scenario::lang;
 use crate::state::msg::Msg;
 use crate::ui::focus;
 use crate::ui::glossary::Reader;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::prose::{breakable, prose};
 
 /// Renders the motivating question, its sources and what to watch for.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{load, solution, Lang, Part};
+use lockstep_scenario::{Lang, Part, load, solution};
 use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 

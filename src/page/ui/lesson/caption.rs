@@ -11,7 +11,7 @@ use super::invitations::Handlers;
 use super::navigation::Navigation;
 use super::takeaway::rule;
 use crate::i18n::focus_view::FocusText;
-use crate::state::focus_view::{use_focus_view, FocusView};
+use crate::state::focus_view::{FocusView, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::choices::{reason, shown_choices};
@@ -21,9 +21,9 @@ use crate::state::lesson::slider::Slider;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::ui::glossary::Reader;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::last_event::drawn_sentence;
-use crate::ui::lazy::{lazy, Part};
+use crate::ui::lazy::{Part, lazy};
 use crate::ui::prose::{chips, with_code};
 
 /// A longer question, with its answers, fits a slide only in smaller text.

@@ -3,19 +3,19 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{solution, solution_with, Text};
+use lockstep_scenario::{Text, solution, solution_with};
 use yew::prelude::*;
 
 use super::before_after::BeforeAfter;
 use super::slider::{explain, slider};
 use crate::i18n::focus_view::FocusText;
-use crate::state::focus_view::{use_focus_view, FocusView, Request};
+use crate::state::focus_view::{FocusView, Request, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::slider::{Slider, Timing};
 use crate::state::lesson::verdict::{Choice, ExerciseState, Verdict};
 use crate::state::luck::LuckText;
-use crate::ui::icon::{die, sized, Icon};
+use crate::ui::icon::{Icon, die, sized};
 use crate::ui::prose::with_code;
 use crate::ui::storage::use_record_solved;
 

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::i18n::live::LiveText;
-use crate::state::focus_view::{use_focus_view, Request};
+use crate::state::focus_view::{Request, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::teaching::context::{self as teaching, use_teaching};
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
-use crate::ui::lazy::{lazy, Part};
+use crate::ui::icon::{Icon, icon};
+use crate::ui::lazy::{Part, lazy};
 use crate::ui::lesson_form::LessonButton;
 use crate::ui::page_header::{PageHeader, ScreenButton};
 use crate::ui::presenter::controls_text::PresenterText;

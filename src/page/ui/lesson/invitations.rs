@@ -8,7 +8,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::action::{Action, ActionText, Kind};
 use crate::state::lesson::stops::Stop;
 use crate::ui::focus;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 
 /// The primary button, which takes the focus from a control that is about to disappear.
 const PRIMARY: &str = ".caption-next";

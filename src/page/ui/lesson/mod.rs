@@ -28,7 +28,7 @@ use crate::state::focus_view::FocusView;
 use crate::state::frame::Frame;
 use crate::state::lesson::question::told_by;
 use crate::state::lesson::stops::Stop;
-use crate::ui::lazy::{lazy, Part};
+use crate::ui::lazy::{Part, lazy};
 use crate::ui::run_page::{Parts, Props};
 
 pub(crate) fn parts(Props { frame, throttled, on, on_second }: &Props, view: &FocusView) -> Parts {

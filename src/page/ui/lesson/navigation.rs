@@ -10,7 +10,7 @@ use super::takeaway::experiment;
 use crate::diagram::time_chart::ChartText;
 use crate::i18n::focus_view::FocusText;
 use crate::platform::paint::Timed;
-use crate::state::focus_view::{use_focus_view, FocusView, Request};
+use crate::state::focus_view::{FocusView, Request, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::course_text::CourseText;
@@ -19,10 +19,10 @@ use crate::state::lesson::verdict::Verdict;
 use crate::state::msg::{Msg, StepSize};
 use crate::state::teaching::context::use_teaching;
 use crate::state::teaching::slides::SlideKind;
-use crate::ui::icon::{sized, Icon};
-use crate::ui::lazy::{lazy, Part};
-use crate::ui::presenter::controls_text::PresenterText;
+use crate::ui::icon::{Icon, sized};
+use crate::ui::lazy::{Part, lazy};
 use crate::ui::presenter::WorkshopText;
+use crate::ui::presenter::controls_text::PresenterText;
 use crate::ui::shell_text::Shell;
 use crate::ui::time_slider::use_slider;
 use crate::ui::workbench::timeline::text::TransportText;
@@ -177,11 +177,7 @@ fn onward(frame: &Frame, view: &FocusView) -> &'static str {
     let is_core = || LessonPosition::of_scenario(&frame.scenario).is_some_and(|p| p.is_core());
     match (view.stop, view.next_stop()) {
         (Stop::Question(ask), _) if frame.given.answer(ask).is_none() && !view.is_moving => {
-            if frame.presenting {
-                text.show_answer()
-            } else {
-                WorkshopText(frame.locale).skip()
-            }
+            if frame.presenting { text.show_answer() } else { WorkshopText(frame.locale).skip() }
         }
         _ if view.is_moving || frame.presenting => next,
         (Stop::Exercise | Stop::Outcome, _) if is_unfinished => TransportText(frame.locale).play(),
@@ -199,7 +195,7 @@ pub(super) fn name(frame: &Frame, stop: Stop) -> String {
     let text = FocusText(frame.locale);
     let name = match stop {
         Stop::Step(index) => {
-            return Shell(frame.locale).step_of(index + 1, frame.scenario.program.steps.len())
+            return Shell(frame.locale).step_of(index + 1, frame.scenario.program.steps.len());
         }
         Stop::Intro => text.intro(),
         Stop::Question(_) => text.question(),

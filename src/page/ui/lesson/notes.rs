@@ -12,7 +12,7 @@ use super::navigation::Props;
 use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
 use crate::i18n::setup::SetupText;
-use crate::state::focus_view::{use_focus_view, FocusView};
+use crate::state::focus_view::{FocusView, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::recorded;
@@ -21,12 +21,12 @@ use crate::state::lesson::verdict::Verdict;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::focus;
 use crate::ui::glossary::Reader;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::prose::prose;
 use crate::ui::setup::SetupButton;
 use crate::ui::storage::use_record_solved;
-use crate::ui::workbench::panel::{goal_states, GoalState};
 use crate::ui::workbench::WorkbenchText;
+use crate::ui::workbench::panel::{GoalState, goal_states};
 
 const POPOVER: &str = "lesson-notes";
 

@@ -10,9 +10,9 @@ use crate::diagram::motion::MotionText;
 use crate::diagram::svg::num;
 use crate::i18n::clock;
 use crate::platform::paint::use_painter;
-use crate::state::focus_view::{use_focus_view, FocusView, Request, TIMELINE_STEPS};
+use crate::state::focus_view::{FocusView, Request, TIMELINE_STEPS, use_focus_view};
 use crate::state::frame::Frame;
-use crate::state::lesson::stops::{place, Stop};
+use crate::state::lesson::stops::{Stop, place};
 
 /// The distance from a stop within which the slider rests on it.
 const SNAP: f64 = 0.02 * TIMELINE_STEPS;

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::FormText;
-use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
-use crate::state::teaching::context::{use_teaching, LessonUse, Request};
+use crate::i18n::tracks::TrackText;
+use crate::state::teaching::context::{LessonUse, Request, use_teaching};
 use crate::state::teaching::draft::{Draft, DraftError};
 use crate::state::teaching::store;
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::shell_text::Shell;
 
 #[derive(PartialEq, Properties)]

@@ -5,20 +5,20 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::FormText;
 use super::finish::FinishButtons;
 use super::preview::StepPreview;
 use super::step::step_fields;
-use super::FormText;
-use crate::i18n::{clock, Locale};
+use crate::i18n::{Locale, clock};
 use crate::platform::real_time;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::playground::propose_steps;
 use crate::state::slice::Slice;
-use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::context::{Request, use_teaching};
 use crate::state::teaching::draft::{Draft, DraftError, Name, Step};
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::storage::DeleteButton;
 
 const STYLE: &str = include_str!("../../../../www/styles/lesson-form.css");

@@ -9,9 +9,9 @@ mod text;
 use yew::prelude::*;
 
 use crate::i18n::Locale;
-use crate::state::teaching::context::{use_teaching, Dialog, Request};
+use crate::state::teaching::context::{Dialog, Request, use_teaching};
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 pub(crate) use form::LessonForm;
 pub(crate) use text::FormText;
 

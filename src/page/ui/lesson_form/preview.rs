@@ -6,7 +6,7 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::state::lesson::scenario::Scenario;
-use crate::state::teaching::context::{use_teaching, Drawing, Request};
+use crate::state::teaching::context::{Drawing, Request, use_teaching};
 use crate::state::teaching::slides::{Slide, SlideKind};
 use crate::ui::presenter::Still;
 

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::form::{value, Form};
 use super::FormText;
+use super::form::{Form, value};
 use crate::diagram::layout::width;
 use crate::i18n::clock;
 use crate::state::teaching::draft::{Answer, Prose, Quiz, Step};

@@ -5,15 +5,15 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::{HeaderText, Props};
-use crate::i18n::setup::SetupText;
 use crate::i18n::Locale;
+use crate::i18n::setup::SetupText;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Theme};
 use crate::state::setup::{self, Setup};
 use crate::state::teaching::context::{self as teaching, Dialog, Teaching};
 use crate::ui::code::CodeButton;
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::shell_text::Shell;
 
 #[derive(PartialEq, Properties)]

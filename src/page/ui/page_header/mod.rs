@@ -21,8 +21,8 @@ use crate::state::msg::Msg;
 use crate::state::setup::use_setup;
 use crate::state::teaching::context::use_teaching;
 use crate::ui::code::CodeButton;
-use crate::ui::icon::{icon, logo, Icon};
-use crate::ui::lazy::{lazy, Part};
+use crate::ui::icon::{Icon, icon, logo};
+use crate::ui::lazy::{Part, lazy};
 use crate::ui::shell_text::Shell;
 
 #[derive(PartialEq, Properties)]

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use super::HeaderText;
+use crate::i18n::Locale;
 use crate::i18n::live::ChallengeText;
 use crate::i18n::panel::PanelText;
-use crate::i18n::Locale;
 use crate::state::focus_view::Request;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
@@ -14,7 +14,7 @@ use crate::state::setup::{Exit, Place};
 use crate::state::teaching::joined::JoinedTrack;
 use crate::ui::course::CourseLink;
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 
 /// Returns the title of the open scenario, with its lesson number.
 pub(crate) fn title(frame: &Frame, is_choice: bool) -> String {
@@ -83,7 +83,7 @@ pub(super) fn back_button(
             (ChallengeText(locale).challenges(), Request::Course, ".course-later :is(a, button)")
         }
         _ => {
-            return html! { <CourseLink class="back-button">{ icon(Icon::Left) }{ HeaderText(locale).course() }</CourseLink> }
+            return html! { <CourseLink class="back-button">{ icon(Icon::Left) }{ HeaderText(locale).course() }</CourseLink> };
         }
     };
 

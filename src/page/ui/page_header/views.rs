@@ -3,16 +3,16 @@
 use yew::prelude::*;
 
 use super::{HeaderText, Menu};
+use crate::i18n::Locale;
 use crate::i18n::compare::CompareText;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::summary::SummaryText;
-use crate::i18n::Locale;
-use crate::state::focus_view::{use_focus_view, FocusView, Request, Screen};
+use crate::state::focus_view::{FocusView, Request, Screen, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::setup::{self, Setup};
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 
 /// A wide window shows the menu's buttons in the header itself.
 pub(super) fn switch(locale: Locale, view: &FocusView, setup: &Setup) -> Html {

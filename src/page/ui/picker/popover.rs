@@ -7,17 +7,17 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, Node};
 use yew::prelude::*;
 
-use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
+use crate::i18n::picker::PickerText;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::{listed, LessonPosition};
+use crate::state::lesson::catalogue::{LessonPosition, listed};
 use crate::state::lesson::course_text::CourseText;
 use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::msg::{Msg, Tab};
-use crate::state::search::{find_lessons, MAX_QUERY_CHARS};
+use crate::state::search::{MAX_QUERY_CHARS, find_lessons};
 use crate::ui::course::CourseLink;
 use crate::ui::focus;
-use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::icon::{Icon, icon, sized};
 use crate::ui::keys::is_enter;
 use crate::ui::track::PickerLinks;
 

@@ -10,11 +10,11 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::action_label::with_labels;
-use crate::i18n::live::ConsequenceText;
 use crate::i18n::Locale;
+use crate::i18n::live::ConsequenceText;
 use crate::state::frame::Frame;
-use crate::state::playground::context::{use_playground, Request};
-use crate::state::playground::{action_name, replacements, Control, ControlText, Mark, Revision};
+use crate::state::playground::context::{Request, use_playground};
+use crate::state::playground::{Control, ControlText, Mark, Revision, action_name, replacements};
 use crate::ui::select::{Choice, Select};
 
 /// The element's id.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{write_time, PlaygroundControl, Setup, SetupField, SetupItem};
+use lockstep_scenario::{PlaygroundControl, Setup, SetupField, SetupItem, write_time};
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::world::subject::Subject;
@@ -17,10 +17,10 @@ use crate::i18n::setup::SetupText;
 use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::playground::context::{use_playground, Playground, Request};
 use crate::state::playground::Tuning;
+use crate::state::playground::context::{Playground, Request, use_playground};
 use crate::state::playground::{
-    setting_values, Behaviour, Card, CardSection, Control, ControlText,
+    Behaviour, Card, CardSection, Control, ControlText, setting_values,
 };
 use crate::ui::actions::{group, with_run};
 use crate::ui::focus;

@@ -9,7 +9,7 @@ use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 use yew::prelude::*;
 
-use super::sending::{order_button, Sending};
+use super::sending::{Sending, order_button};
 use crate::diagram::geometry::Rect;
 use crate::diagram::label_text::LabelText;
 use crate::diagram::layout::{Metrics, Slot};
@@ -17,14 +17,14 @@ use crate::diagram::text::DiagramText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::live::LiveText;
 use crate::i18n::setup::SetupText;
-use crate::state::focus_view::{use_focus_view, FocusView};
+use crate::state::focus_view::{FocusView, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::luck::LuckText;
 use crate::state::msg::Msg;
-use crate::state::playground::context::{use_playground, Playground, Request};
+use crate::state::playground::context::{Playground, Request, use_playground};
 use crate::state::playground::{Control, ControlText, MAX_CONSUMERS, MAX_QUEUES};
-use crate::ui::diagram::{control_layer, tabs, OpenButton};
-use crate::ui::icon::{icon, Icon};
+use crate::ui::diagram::{OpenButton, control_layer, tabs};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::lesson::{action_button, candidate};
 
 #[derive(PartialEq, Properties)]

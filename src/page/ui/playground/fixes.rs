@@ -17,8 +17,8 @@ use crate::state::playground::fix::{Fix, FixText};
 use crate::state::playground::{Concern, Control, Headline};
 use crate::ui::copy::CopyButton;
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
-use crate::ui::job::{use_job, JobHandle};
+use crate::ui::icon::{Icon, icon};
+use crate::ui::job::{JobHandle, use_job};
 use crate::ui::keys::{is_popover_open, on_escape};
 
 const BUTTON: &str = "[data-testid=fix-it]";

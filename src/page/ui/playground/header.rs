@@ -4,13 +4,13 @@ use yew::prelude::*;
 
 use super::action_editor::EDITOR;
 use super::questions::QuestionsButton;
-use super::{is_phone, Props};
-use crate::i18n::live::LiveText;
+use super::{Props, is_phone};
 use crate::i18n::Locale;
-use crate::state::playground::context::{use_playground, Playground, Request};
+use crate::i18n::live::LiveText;
+use crate::state::playground::context::{Playground, Request, use_playground};
 use crate::state::playground::{Addition, Clients, Control, ControlText};
 use crate::state::setup::use_setup;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::page_header::{Menu, PageHeader, ScreenButton};
 
 #[component]

@@ -6,11 +6,11 @@ use super::super::prose::with_code;
 use super::Props;
 use crate::i18n::actions::ManualActionText;
 use crate::state::msg::Msg;
-use crate::state::playground::context::{use_playground, Request};
 use crate::state::playground::Notice;
+use crate::state::playground::context::{Request, use_playground};
 use crate::state::playground::{ControlText, Difference};
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::shell_text::Shell;
 
 /// Further differences are only counted.

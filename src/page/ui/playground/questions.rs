@@ -2,15 +2,15 @@
 
 use yew::prelude::*;
 
-use crate::i18n::focus_view::FocusText;
 use crate::i18n::Locale;
+use crate::i18n::focus_view::FocusText;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
-use crate::state::playground::context::{use_playground, Request};
-use crate::state::playground::{is_shop, ControlText, Question};
+use crate::state::playground::context::{Request, use_playground};
+use crate::state::playground::{ControlText, Question, is_shop};
 use crate::ui::course::Challenges;
 use crate::ui::dialog::use_dialog;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 
 #[component]
 pub(super) fn QuestionsButton() -> Html {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{write_time, PlaygroundControl};
+use lockstep_scenario::{PlaygroundControl, write_time};
 use lockstep_sim::base::ids::ProducerId;
 use lockstep_sim::world::subject::Subject;
 use web_sys::HtmlInputElement;
@@ -13,9 +13,9 @@ use crate::i18n::actions::ManualActionText;
 use crate::i18n::live::LiveText;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
-use crate::state::playground::context::{use_playground, Playground, Request};
-use crate::state::playground::{order_title, Control, ControlText, Order, SendStyle};
-use crate::ui::icon::{icon, Icon};
+use crate::state::playground::context::{Playground, Request, use_playground};
+use crate::state::playground::{Control, ControlText, Order, SendStyle, order_title};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::select::{Choice, Select};
 use crate::ui::token::Hue;
 

@@ -7,9 +7,9 @@ use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
 use super::super::prose::with_code;
+use crate::i18n::Locale;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::ChallengeText;
-use crate::i18n::Locale;
 use crate::platform::embed::is_embedded;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
@@ -20,12 +20,12 @@ use crate::state::playground::context::use_playground;
 use crate::state::playground::{Challenge, GoalState, OutcomeText, Outlook, Report};
 use crate::state::setup::use_setup;
 use crate::state::teaching::challenge_number;
-use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::context::{Request, use_teaching};
 use crate::ui::focus;
-use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::icon::{Icon, icon, sized};
 use crate::ui::keys::on_escape;
-use crate::ui::presenter::controls_text::PresenterText;
 use crate::ui::presenter::Countdown;
+use crate::ui::presenter::controls_text::PresenterText;
 
 /// The button that opens and closes the bar's card.
 const TOGGLE: &str = "#task [aria-expanded]";

@@ -8,18 +8,18 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::super::prose::chip;
-use super::action_editor::{describe, ActionEditor, EDITOR};
-use super::{is_phone, Props};
+use super::action_editor::{ActionEditor, EDITOR, describe};
+use super::{Props, is_phone};
 use crate::diagram::layout::width;
 use crate::i18n::live::LiveText;
 use crate::i18n::span;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::playground::context::use_playground;
 use crate::state::playground::ControlText;
 use crate::state::playground::Mark;
+use crate::state::playground::context::use_playground;
 use crate::ui::element_width::use_width;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::time_slider::use_slider;
 
 /// The font sizes of a mark, as in `playground.css`.

@@ -7,8 +7,8 @@ use plotters::drawing::DrawingAreaErrorKind;
 use plotters::prelude::*;
 use plotters::style::text_anchor::{HPos, VPos};
 
-use super::svg_backend::{text, Role, Sheet, UNITS};
-use super::{ticks, Margins};
+use super::svg_backend::{Role, Sheet, UNITS, text};
+use super::{Margins, ticks};
 use crate::i18n::number;
 
 /// Axis units per column or row.

@@ -9,8 +9,8 @@ use plotters::drawing::DrawingAreaErrorKind;
 use plotters::prelude::*;
 use plotters::style::text_anchor::{HPos, VPos};
 
-use super::svg_backend::{text, Role, Sheet, UNITS};
-use super::{ticks, Margins};
+use super::svg_backend::{Role, Sheet, UNITS, text};
+use super::{Margins, ticks};
 
 /// Visual emphasis of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

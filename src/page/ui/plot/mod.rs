@@ -8,9 +8,9 @@ mod lines;
 mod svg_backend;
 pub(crate) mod ticks;
 
-pub(crate) use bars::{columns, shares, Column, Columns, Share, Shares};
-pub(crate) use export::{csv, svg_file, Drawn};
-pub(crate) use lines::{lines, Line, Lines, Rank};
+pub(crate) use bars::{Column, Columns, Share, Shares, columns, shares};
+pub(crate) use export::{Drawn, csv, svg_file};
+pub(crate) use lines::{Line, Lines, Rank, lines};
 
 /// Margins between a chart's edges and its plot area, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -3,10 +3,10 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::address::{choose, last_entered, parse_entered, SINGLE_FILE};
+use super::address::{SINGLE_FILE, choose, last_entered, parse_entered};
 use super::text::WorkshopText;
 use crate::i18n::Locale;
-use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::context::{Request, use_teaching};
 use crate::ui::dialog::use_dialog;
 use crate::ui::focus;
 use crate::ui::workbench::panel::prose;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::text::WorkshopText;
 use super::timer::use_seconds;
 use crate::i18n::Locale;
-use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::context::{Request, use_teaching};
 use crate::state::teaching::stopwatch::clock;
 use crate::ui::focus;
 use crate::ui::presenter::controls_text::PresenterText;

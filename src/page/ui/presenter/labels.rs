@@ -2,9 +2,9 @@
 
 use lockstep_scenario::Control;
 
-use crate::i18n::live::ChallengeText;
 use crate::i18n::Locale;
-use crate::state::lesson::catalogue::{next_of, LessonPosition};
+use crate::i18n::live::ChallengeText;
+use crate::state::lesson::catalogue::{LessonPosition, next_of};
 use crate::state::lesson::scenario::lang;
 use crate::state::teaching::position::{Interlude, Position};
 use crate::state::teaching::slides::SlideKind;

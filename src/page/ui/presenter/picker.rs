@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::labels::{interlude_name, lesson_title, slide_name};
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::lang;
-use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::context::{Request, use_teaching};
 use crate::state::teaching::position::Position;
 use crate::state::teaching::slides::SlideKind;
 use crate::ui::focus;

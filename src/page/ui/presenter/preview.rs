@@ -10,7 +10,7 @@ use super::still::Still;
 use crate::i18n::Locale;
 use crate::state::lesson::choices::shown_choices;
 use crate::state::lesson::scenario::lang;
-use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::context::{Request, use_teaching};
 use crate::state::teaching::position::Position;
 use crate::state::teaching::slides::SlideKind;
 use crate::ui::token::Patterns;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::i18n::Locale;
 use crate::state::teaching::context::use_teaching;
-use crate::state::teaching::stopwatch::{clock, Stopwatch};
+use crate::state::teaching::stopwatch::{Stopwatch, clock};
 use crate::ui::presenter::controls_text::PresenterText;
 
 const TICK_MS: u32 = 250;

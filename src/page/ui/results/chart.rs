@@ -77,11 +77,7 @@ pub(super) fn lag_chart(report: &RunReport, group: &GroupReport, text: SummaryTe
     let scale = Scale::of(report, group);
     let peaks = report.columns.iter().zip(&group.lag).map(|(name, lag)| {
         let peak = text.peak(&number(peak(lag)));
-        if group.lag.len() > 1 {
-            PageText(text.0).labelled(name, &peak)
-        } else {
-            peak
-        }
+        if group.lag.len() > 1 { PageText(text.0).labelled(name, &peak) } else { peak }
     });
     let peaks: Vec<String> = peaks.collect();
     let stops = stops(report, scale);

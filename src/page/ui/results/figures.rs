@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::chart::lag_chart;
-use crate::i18n::summary::{GroupReport, RunReport, SummaryText};
 use crate::i18n::Locale;
-use crate::ui::icon::{sized, Icon};
+use crate::i18n::summary::{GroupReport, RunReport, SummaryText};
+use crate::ui::icon::{Icon, sized};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(super) struct Props {

@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::i18n::explain::PageText;
 use crate::i18n::summary::{FindingReport, Moment, RemedyReport, RunReport, SummaryText};
-use crate::i18n::{clock, Locale};
+use crate::i18n::{Locale, clock};
 use crate::state::comments;
-use crate::state::focus_view::{use_focus_view, Request};
+use crate::state::focus_view::{Request, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::job::text::ToolsText;
 use crate::state::msg::Msg;

@@ -15,7 +15,7 @@ pub(crate) use view::ResultsView;
 pub(crate) use whole_run::WholeRun;
 use yew::prelude::*;
 
-use super::job::{use_job, JobHandle};
+use super::job::{JobHandle, use_job};
 use crate::i18n::summary::RunReport;
 use crate::state::frame::Frame;
 use crate::state::job::{Job, Task};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::order::{cross_limit, OrderVerdict, Playback};
+use lockstep_analysis::order::{OrderVerdict, Playback, cross_limit};
 use lockstep_scenario::{load, play};
 use yew::prelude::*;
 
@@ -10,9 +10,9 @@ use crate::i18n::order::OrderReport;
 use crate::state::frame::Frame;
 use crate::state::luck::LuckText;
 use crate::state::msg::Msg;
-use crate::state::setup::{use_setup, Request};
+use crate::state::setup::{Request, use_setup};
 use crate::ui::focus;
-use crate::ui::icon::{die, icon, Icon};
+use crate::ui::icon::{Icon, die, icon};
 
 /// A counterexample starts this long before its first message is sent, in ms.
 const LEAD_IN_MS: i64 = 500;

@@ -16,7 +16,7 @@ use crate::state::job::text::ToolsText;
 use crate::state::job::{Job, SearchSettings, Task};
 use crate::state::msg::Msg;
 use crate::ui::focus;
-use crate::ui::job::{use_job, Finding, JobHandle};
+use crate::ui::job::{Finding, JobHandle, use_job};
 use crate::ui::workbench::panel::prose;
 
 /// Maximum number of schedules in one search.

@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::sweep::{consumer_groups, Sweep, DEFAULT_SEEDS};
-use lockstep_scenario::{parse_time, write_time, Parameter};
+use lockstep_analysis::sweep::{DEFAULT_SEEDS, Sweep, consumer_groups};
+use lockstep_scenario::{Parameter, parse_time, write_time};
 use yew::prelude::*;
 
 use crate::i18n::sweep::{SweepReport, SweepRow, SweepText};
-use crate::i18n::{number, Locale};
+use crate::i18n::{Locale, number};
 use crate::state::job::text::ToolsText;
 use crate::state::job::{Job, Task};
 use crate::ui::job::JobHandle;
-use crate::ui::workbench::panel::{prose, Field};
+use crate::ui::workbench::panel::{Field, prose};
 
 /// The user's choice. It outlives the card, like the job.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -78,13 +78,8 @@ pub(super) fn Sizing(Props { source, locale, input, job }: &Props) -> Html {
             // Without values, a stand-in shows whether the setting exists at all.
             let problem =
                 |values| Sweep::new(&source, Some(&group), parameter, values, DEFAULT_SEEDS).err();
-            let found = problem(&values).map(|found| {
-                if values.is_empty() {
-                    problem("1").unwrap_or(found)
-                } else {
-                    found
-                }
-            });
+            let found = problem(&values)
+                .map(|found| if values.is_empty() { problem("1").unwrap_or(found) } else { found });
             error.set(found.as_ref().map(|found| text.error(parameter, found)));
             if found.is_none() {
                 let task = Task::Sweep { group: group.clone(), parameter, values: values.clone() };

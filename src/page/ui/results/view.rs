@@ -10,24 +10,24 @@ use super::finding::{finding, plan};
 use super::order::OrderCard;
 use super::search::use_search;
 use super::sizing::{Sizing, SizingInput};
-use super::{use_results, Results};
+use super::{Results, use_results};
 use crate::i18n::compare::CompareText;
 use crate::i18n::summary::{RunReport, SummaryText};
-use crate::i18n::{clock, Locale};
+use crate::i18n::{Locale, clock};
 use crate::state::frame::Frame;
 use crate::state::job::text::ToolsText;
 use crate::state::msg::Msg;
 use crate::state::playground::ControlText;
-use crate::state::setup::{use_setup, Request};
+use crate::state::setup::{Request, use_setup};
 use crate::ui::download::save;
 use crate::ui::export::file_stem;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::job::use_job;
 use crate::ui::notice::notice;
+use crate::ui::workbench::WorkbenchText;
 use crate::ui::workbench::comparison::sign;
 use crate::ui::workbench::panel::prose;
 use crate::ui::workbench::verdicts::Guarantees;
-use crate::ui::workbench::WorkbenchText;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct Props {

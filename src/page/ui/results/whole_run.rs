@@ -9,7 +9,7 @@ use crate::i18n::compare::CompareText;
 use crate::i18n::summary::{RunReport, SummaryText};
 use crate::state::frame::Frame;
 use crate::state::job::text::ToolsText;
-use crate::state::setup::{use_setup, Request};
+use crate::state::setup::{Request, use_setup};
 use crate::ui::focus;
 use crate::ui::workbench::panel::prose;
 

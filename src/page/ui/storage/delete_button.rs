@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
+use crate::i18n::tracks::TrackText;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

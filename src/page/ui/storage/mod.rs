@@ -10,7 +10,7 @@ use super::download::save;
 use super::export::file_stem;
 use crate::state::frame::Frame;
 use crate::state::lesson::solved::SolvedExercises;
-use crate::state::storage::{watch, File};
+use crate::state::storage::{File, watch};
 pub(crate) use delete_button::DeleteButton;
 pub(crate) use warning::{PageWarning, StorageWarning};
 

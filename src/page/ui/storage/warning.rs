@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::{download, file_name, use_stored};
 use crate::i18n::Locale;
-use crate::state::storage::{retry, unsaved_files, File};
-use crate::ui::icon::{sized, Icon};
+use crate::state::storage::{File, retry, unsaved_files};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::storage::text::StorageText;
 
 #[derive(PartialEq, Properties)]

@@ -8,7 +8,7 @@ use super::draw::Draw;
 use crate::diagram::geometry::Rect;
 use crate::state::message::MessageState;
 
-pub(crate) use paint::{tick, Face};
+pub(crate) use paint::{Face, tick};
 
 /// Palette index from 0 to 7; any other value is the neutral colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use super::{radius, Hue};
+use super::{Hue, radius};
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::{label_px, truncated, width, Area as _};
-use crate::diagram::look::{Body, Look, Mark, Proportions, Sign, MARK_FONT};
-use crate::diagram::svg::{num, translate, Path};
+use crate::diagram::layout::{Area as _, label_px, truncated, width};
+use crate::diagram::look::{Body, Look, MARK_FONT, Mark, Proportions, Sign};
+use crate::diagram::svg::{Path, num, translate};
 use crate::state::message::{Commits, MessageState};
-use crate::ui::draw::{classes, Draw};
+use crate::ui::draw::{Draw, classes};
 use crate::ui::icon::Icon;
 
 /// The font size of a small token outside the diagram, and the least of any label.

@@ -5,18 +5,18 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::items::{loading, Items};
+use super::items::{Items, loading};
 use super::participants::{HostedFile, ParticipantsText};
-use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
+use crate::i18n::tracks::TrackText;
 use crate::platform::clipboard::copy_then;
-use crate::state::teaching::context::{use_teaching, Purpose, Request};
-use crate::state::teaching::track::{link, Content, Track};
+use crate::state::teaching::context::{Purpose, Request, use_teaching};
+use crate::state::teaching::track::{Content, Track, link};
 use crate::ui::download::save;
 use crate::ui::export::file_stem;
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
-use crate::ui::presenter::{lacks_address, track_link, web_address, AddressButton, WorkshopText};
+use crate::ui::icon::{Icon, icon};
+use crate::ui::presenter::{AddressButton, WorkshopText, lacks_address, track_link, web_address};
 
 /// Length from which a link may not survive being sent, in characters.
 const LONG_LINK: usize = 4_000;

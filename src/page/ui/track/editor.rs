@@ -9,18 +9,18 @@ use yew::prelude::*;
 use super::file_button::FileButton;
 use super::item_form::item_form;
 use super::participants::HostedFile;
-use super::typing::{use_typing, Field, Typing};
+use super::typing::{Field, Typing, use_typing};
+use crate::i18n::Locale;
 use crate::i18n::diagnostics::sentence;
 use crate::i18n::tracks::TrackText;
-use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{self, LessonPosition};
 use crate::state::lesson::scenario::lang;
 use crate::state::playground::Challenge;
 use crate::state::teaching::format::whole_number;
 use crate::state::teaching::text::FileText;
-use crate::state::teaching::track::{set_text, Content, Item, TextSlide, Track, MAX_MINUTES};
+use crate::state::teaching::track::{Content, Item, MAX_MINUTES, TextSlide, Track, set_text};
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::storage::DeleteButton;
 
 #[derive(Clone, PartialEq, Properties)]

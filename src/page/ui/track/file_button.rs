@@ -3,9 +3,9 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::i18n::{input, Locale};
+use crate::i18n::{Locale, input};
 use crate::state::teaching::text::FileText;
-use crate::ui::workbench::panel::files::{read_text, Opened};
+use crate::ui::workbench::panel::files::{Opened, read_text};
 use crate::ui::workbench::panel::prose;
 
 /// File size limit. A track can hold many scenarios.

@@ -5,12 +5,12 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::handout_item::Section;
-use super::summary::{summary, OrderSummaryText};
-use crate::i18n::tracks::{HandoutText, ResultsText, TrackText};
+use super::summary::{OrderSummaryText, summary};
 use crate::i18n::Locale;
-use crate::state::teaching::context::{use_teaching, Handout, Request};
+use crate::i18n::tracks::{HandoutText, ResultsText, TrackText};
+use crate::state::teaching::context::{Handout, Request, use_teaching};
 use crate::ui::focus;
-use crate::ui::presenter::{lacks_address, readable, track_address, with_list, AddressButton};
+use crate::ui::presenter::{AddressButton, lacks_address, readable, track_address, with_list};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

@@ -4,16 +4,16 @@ use lockstep_scenario::{Program, Text};
 use yew::prelude::*;
 
 use crate::i18n::tracks::HandoutText;
-use crate::i18n::{span, Locale};
+use crate::i18n::{Locale, span};
 use crate::state::comments;
 use crate::state::lesson::choices::{reason, shown_choices};
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::scenario::{Scenario, lang};
 use crate::state::playground::Challenge;
 use crate::state::teaching::context::Handout;
-use crate::state::teaching::slides::{notes, slides, slides_with, Ending, Slide, SlideKind};
+use crate::state::teaching::slides::{Ending, Slide, SlideKind, notes, slides, slides_with};
 use crate::state::teaching::track::{Content, Item, NoteTarget, TextSlide};
 use crate::ui::presenter::controls_text::PresenterText;
-use crate::ui::presenter::{challenge_address, readable, slide_address, switched, Still};
+use crate::ui::presenter::{Still, challenge_address, readable, slide_address, switched};
 use crate::ui::workbench::panel::prose;
 
 /// Returns the slides that are printed with their diagram: each question, and the last step.

@@ -8,7 +8,7 @@ use super::typing::{Binding, Field, Typing};
 use crate::i18n::tracks::TrackText;
 use crate::state::lesson::scenario::lang;
 use crate::state::teaching::slides::Ending;
-use crate::state::teaching::track::{is_address, set_text, NoteTarget, TextSlide, Track};
+use crate::state::teaching::track::{NoteTarget, TextSlide, Track, is_address, set_text};
 use crate::ui::presenter::controls_text::PresenterText;
 
 pub(super) fn item_form(props: &Props, index: usize, typing: &Typing) -> Html {

@@ -5,15 +5,15 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::results::summary_line;
+use crate::i18n::Locale;
 use crate::i18n::picker::PickerText;
 use crate::i18n::tracks::TrackText;
-use crate::i18n::Locale;
 use crate::state::lesson::solved::SolvedExercises;
-use crate::state::teaching::context::{use_teaching, Purpose, Request, Teaching};
+use crate::state::teaching::context::{Purpose, Request, Teaching, use_teaching};
 use crate::state::teaching::results::Status;
 use crate::state::teaching::store;
 use crate::state::teaching::track::{Item, Track};
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::storage::use_stored;
 
 #[derive(PartialEq, Properties)]

@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use super::items::Items;
 use crate::i18n::tracks::TrackText;
-use crate::i18n::{catalogue, Locale};
+use crate::i18n::{Locale, catalogue};
 use crate::state::teaching::context::use_teaching;
-use crate::state::teaching::track::participants::Delivery;
 use crate::state::teaching::track::Track;
+use crate::state::teaching::track::participants::Delivery;
 use crate::ui::download::save;
 use crate::ui::workbench::panel::prose;
 

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::file_button::FileButton;
 use super::unreadable::UnreadableResults;
-use crate::i18n::tracks::ResultsText;
 use crate::i18n::Locale;
+use crate::i18n::tracks::ResultsText;
 use crate::state::lesson::catalogue;
 use crate::state::teaching::results::{Outcome, Results, Status, Summary};
 use crate::state::teaching::store;

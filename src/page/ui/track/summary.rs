@@ -3,16 +3,16 @@
 use yew::prelude::*;
 
 use super::handout::{print, use_page};
+use crate::i18n::Locale;
 use crate::i18n::catalogue;
 use crate::i18n::tracks::{HandoutText, TrackText};
-use crate::i18n::Locale;
 use crate::state::lesson::catalogue::listed;
-use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::context::{Request, use_teaching};
 use crate::state::teaching::order_conditions::CONDITIONS;
 use crate::ui::dialog::use_dialog;
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
-use crate::ui::presenter::{web_address, AddressButton};
+use crate::ui::icon::{Icon, icon};
+use crate::ui::presenter::{AddressButton, web_address};
 use crate::ui::workbench::panel::prose;
 
 catalogue! {

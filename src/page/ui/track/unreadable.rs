@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
+use crate::i18n::tracks::TrackText;
 use crate::state::storage::File;
 use crate::state::teaching::store;
 use crate::ui::storage::text::StorageText;
-use crate::ui::storage::{download, use_stored, DeleteButton};
+use crate::ui::storage::{DeleteButton, download, use_stored};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

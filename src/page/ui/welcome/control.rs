@@ -6,12 +6,12 @@ use yew::prelude::*;
 
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Metrics, Slot};
-use crate::state::focus_view::{use_focus_view, Request};
+use crate::state::focus_view::{Request, use_focus_view};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::scenes::{Phase, SceneId, Welcome};
 use crate::ui::diagram::control_layer;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::lesson::replay_icon;
 
 pub(crate) fn control(

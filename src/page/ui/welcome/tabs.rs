@@ -10,10 +10,10 @@ use yew::prelude::*;
 
 use super::ScenesText;
 use crate::i18n::Locale;
-use crate::state::focus_view::{use_focus_view, Request};
-use crate::state::lesson::scenes::{Phase, SceneFile, Tour, Welcome, OUTCOME_MS, SCENES};
+use crate::state::focus_view::{Request, use_focus_view};
+use crate::state::lesson::scenes::{OUTCOME_MS, Phase, SCENES, SceneFile, Tour, Welcome};
 use crate::state::msg::Msg;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::workbench::timeline::text::TransportText;
 
 #[derive(PartialEq, Properties)]

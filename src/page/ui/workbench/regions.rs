@@ -13,7 +13,7 @@ use crate::diagram::label_text::LabelText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::highlight::rules;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::last_event::last_sentence;
 use crate::ui::results::ResultsView;
 use crate::ui::shell_text::Shell;

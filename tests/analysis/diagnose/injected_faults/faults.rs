@@ -81,11 +81,7 @@ impl Setup {
     }
 
     fn peer(&self) -> &'static str {
-        if self.client.is_grpc() {
-            "proxy"
-        } else {
-            "broker"
-        }
+        if self.client.is_grpc() { "proxy" } else { "broker" }
     }
 }
 

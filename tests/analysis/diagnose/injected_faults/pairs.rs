@@ -13,7 +13,7 @@ use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
-use super::faults::{Client, Fault, Setup, FAULTS, FAULTS_OF_PAIRS};
+use super::faults::{Client, FAULTS, FAULTS_OF_PAIRS, Fault, Setup};
 use super::{account, check_fixes, setup, without_fixes};
 
 /// The number of pairs. `LOCKSTEP_WHOLE` multiplies it by five.
@@ -205,7 +205,10 @@ fn no_cause_is_false_and_every_fix_and_plan_has_its_effect() {
             }
         }
     }
-    println!("seed {seed}: {count} pairs, {explained} of {total} occurrences have a cause, {} causes or plans are wrong, {fixes} fixes and {plans} plans were replayed", wrong.len());
+    println!(
+        "seed {seed}: {count} pairs, {explained} of {total} occurrences have a cause, {} causes or plans are wrong, {fixes} fixes and {plans} plans were replayed",
+        wrong.len()
+    );
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(100 * explained >= 95 * total && plans > 0, "{explained} of {total}");
 }

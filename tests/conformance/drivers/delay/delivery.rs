@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, MessageSpec, Selector, SendMode};
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
-use lockstep_sim::rules::delay::{level_to_queue, DEFAULT_DELAY_LEVELS};
+use lockstep_sim::rules::delay::{DEFAULT_DELAY_LEVELS, level_to_queue};
 use lockstep_sim::rules::routing::{java_hash, select_by_hash};
 use serde_json::Value;
 

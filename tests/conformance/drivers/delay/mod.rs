@@ -5,14 +5,14 @@ mod level_task;
 mod timer;
 
 use lockstep_sim::rules::delay::{
-    batch_refuses, correct_delay_offset, queue_to_level, timer_delivery_ms, timer_slot_ms,
-    DelayTable, DelayTableError,
+    DelayTable, DelayTableError, batch_refuses, correct_delay_offset, queue_to_level,
+    timer_delivery_ms, timer_slot_ms,
 };
 use serde_json::Map;
 
+use crate::suite::Form;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::Form;
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[

@@ -11,9 +11,9 @@ use lockstep_sim::nodes::broker::{LockAnswer, LockTable};
 use lockstep_sim::nodes::consumer::classic::ProcessQueue;
 use serde_json::Value;
 
+use crate::suite::Form;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::Form;
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::Fact;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::fixture::{Fixture, Script, OWNER};
+use crate::suite::support::fixture::{Fixture, OWNER, Script};
 use crate::suite::support::run::Run;
 use crate::suite::support::version::release_of;
 

@@ -7,7 +7,7 @@ use lockstep_sim::rules::message_type::TopicType;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::fixture::{Fixture, Script, OWNER, TOPIC, WAITER, ZERO_MS};
+use crate::suite::support::fixture::{Fixture, OWNER, Script, TOPIC, WAITER, ZERO_MS};
 use crate::suite::support::version::release_of;
 
 /// Ways in which the owner ends, by the key that gives the time.
@@ -86,7 +86,7 @@ fn check_rounds(
             _ => {
                 return Err(Trouble::Wrong(format!(
                     "B's last round before is {last:?}, given {text}"
-                )))
+                )));
             }
         }
     }

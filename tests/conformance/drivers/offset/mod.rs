@@ -11,6 +11,7 @@ use lockstep_sim::protocol::command::{FromWhere, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
 use serde_json::Value;
 
+use crate::suite::Form;
 use crate::suite::drivers::lock::takeover;
 use crate::suite::drivers::orderly::pull;
 use crate::suite::drivers::rebalance::startup;
@@ -19,7 +20,6 @@ use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::fixture::{Fixture, OWNER};
 use crate::suite::support::run::Run;
 use crate::suite::support::version::release_of;
-use crate::suite::Form;
 
 /// The forms of the offset area.
 pub(crate) const FORMS: &[Form] = &[

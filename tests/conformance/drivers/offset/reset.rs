@@ -8,6 +8,7 @@ use lockstep_sim::protocol::command::{Command, Refusal, ResetTarget};
 use lockstep_sim::protocol::event::{Event, Packet, PullStatus, Rpc};
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::suite::Form;
 use crate::suite::drivers::offset::search::Stored;
 use crate::suite::drivers::offset::store::response;
 use crate::suite::support::answer::{Answer, Outcome};
@@ -16,7 +17,6 @@ use crate::suite::support::fixture::{Fixture, GROUP, OWNER, TOPIC};
 use crate::suite::support::popper::Popper;
 use crate::suite::support::run::Run;
 use crate::suite::support::version::release_of;
-use crate::suite::Form;
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[

@@ -8,10 +8,10 @@ use lockstep_sim::protocol::message::Record;
 use lockstep_sim::world::World;
 use serde_json::Value;
 
+use crate::suite::Form;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::version::release_of;
-use crate::suite::Form;
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[
@@ -100,11 +100,7 @@ fn skew_said(when: &str) -> Option<Ms> {
         .filter(|c| !c.is_whitespace())
         .take_while(|c| c.is_ascii_digit() || *c == '-' || *c == '+')
         .collect();
-    if text.is_empty() {
-        Some(0)
-    } else {
-        text.parse().ok()
-    }
+    if text.is_empty() { Some(0) } else { text.parse().ok() }
 }
 
 /// A search near the store time of each message: the answer in terms of its number.

@@ -7,7 +7,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Model;
 use lockstep_sim::nodes::broker::pop::init_offset;
 use lockstep_sim::nodes::broker::read::status_by_range;
-use lockstep_sim::nodes::broker::{GetStatus, Store, RECORD_OVERHEAD_BYTES};
+use lockstep_sim::nodes::broker::{GetStatus, RECORD_OVERHEAD_BYTES, Store};
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting, MessageSpec};
 use lockstep_sim::protocol::event::PullStatus;
 use lockstep_sim::protocol::fact::Fact;
@@ -15,13 +15,13 @@ use lockstep_sim::protocol::message::Record;
 use lockstep_sim::protocol::pop_packet::InitMode;
 use serde_json::Value;
 
+use crate::suite::Form;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::fixture::{Fixture, OWNER, ZERO_MS};
 use crate::suite::support::popper::Popper;
 use crate::suite::support::run::Run;
 use crate::suite::support::version::release_of;
-use crate::suite::Form;
 
 /// Forms that need the whole store; they are tried first.
 pub(crate) const FORMS: &[Form] = &[

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::Fact;
 use crate::suite::drivers::orderly::{dead_letters, outcome};
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::fixture::{Fixture, Script, OWNER};
+use crate::suite::support::fixture::{Fixture, OWNER, Script};
 use crate::suite::support::run::Run;
 
 /// Duration of each call, so that calls begin at different instants.

@@ -12,13 +12,13 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::rules::retry::direct_result;
 use serde_json::Value;
 
+use crate::suite::Form;
 use crate::suite::drivers::rebalance::handover;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::fixture::{Fixture, Script, OWNER};
+use crate::suite::support::fixture::{Fixture, OWNER, Script};
 use crate::suite::support::run::Run;
 use crate::suite::support::version::parse;
-use crate::suite::Form;
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::event::Cached;
 use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
-use crate::suite::support::case::{numbers_in, Case, Trouble};
+use crate::suite::support::case::{Case, Trouble, numbers_in};
 
 /// How many messages stand for "the remaining ones".
 const REMAINING: i64 = 10;

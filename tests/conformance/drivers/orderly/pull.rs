@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::fixture::{Fixture, Script, OWNER};
+use crate::suite::support::fixture::{Fixture, OWNER, Script};
 use crate::suite::support::run::Run;
 use crate::suite::support::version::release_of;
 

@@ -14,12 +14,12 @@ use lockstep_sim::protocol::pop_packet::{AckCode, PopStatus};
 use lockstep_sim::rules::message_type::TopicType;
 use serde_json::Value;
 
+use crate::suite::Form;
 use crate::suite::drivers::pop::{long_polling, order_info};
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::pop_fixture::{label, Plan, PopRun};
+use crate::suite::support::pop_fixture::{Plan, PopRun, label};
 use crate::suite::support::version::release_of;
-use crate::suite::Form;
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[

@@ -6,10 +6,10 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{PopFact, PopSetting};
 use serde_json::Value;
 
+use crate::suite::Form;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::pop_fixture::{Plan, PopRun};
-use crate::suite::Form;
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[

@@ -11,13 +11,13 @@ use lockstep_sim::protocol::event::{Event, Packet, PacketKind};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::rules::allocate::{averagely, by_circle, by_machine_room, check};
 
+use crate::suite::Form;
 use crate::suite::drivers::lock::takeover;
 use crate::suite::drivers::routing::queue_ids;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::fixture::{Fixture, JOINER, OWNER};
 use crate::suite::support::version::release_of;
-use crate::suite::Form;
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::{Fact, LeaveReason, StopKind};
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::fixture::{Fixture, Script, OWNER, WAITER};
+use crate::suite::support::fixture::{Fixture, OWNER, Script, WAITER};
 use crate::suite::support::run::Run;
 use crate::suite::support::version::release_of;
 

@@ -2,18 +2,18 @@
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome as Returned;
-use lockstep_sim::nodes::proxy::{filter, Filtered};
+use lockstep_sim::nodes::proxy::{Filtered, filter};
 use lockstep_sim::protocol::command::{Attempts, MessageSpec};
 use lockstep_sim::protocol::fact::{Fact, RequestKind};
 use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopCommand, PopFact, PopSetting};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 use serde_json::Value;
 
+use crate::suite::Form;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::pop_fixture::{Plan, PopRun, GROUP};
+use crate::suite::support::pop_fixture::{GROUP, Plan, PopRun};
 use crate::suite::support::version::release_of;
-use crate::suite::Form;
 
 /// The forms of this area that need a gRPC consumer or a proxy.
 pub(crate) const FORMS: &[Form] = &[

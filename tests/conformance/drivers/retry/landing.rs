@@ -11,7 +11,7 @@ use lockstep_sim::protocol::message::Record;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::fixture::{Fixture, Script, GROUP, OWNER};
+use crate::suite::support::fixture::{Fixture, GROUP, OWNER, Script};
 use crate::suite::support::run::Run;
 use crate::suite::support::version::{release_of, version_of};
 

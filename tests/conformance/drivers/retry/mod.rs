@@ -10,12 +10,12 @@ use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::suite::Form;
 use crate::suite::drivers::orderly;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::fixture::{Fixture, Script, OWNER};
+use crate::suite::support::fixture::{Fixture, OWNER, Script};
 use crate::suite::support::version::release_of;
-use crate::suite::Form;
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[

@@ -4,15 +4,15 @@ pub(crate) mod queue_ids;
 mod sends;
 
 use lockstep_sim::rules::routing::{
-    abs_hash, consistent_hash, grpc_route, hash_remainder, java_hash, moved, node_hash,
-    select_by_hash, selected, sip_floor_mod, sip_hash24, Permission, RoundRobin, RouteEntry, Sdk,
-    GUAVA_SIP_K0, GUAVA_SIP_K1,
+    GUAVA_SIP_K0, GUAVA_SIP_K1, Permission, RoundRobin, RouteEntry, Sdk, abs_hash, consistent_hash,
+    grpc_route, hash_remainder, java_hash, moved, node_hash, select_by_hash, selected,
+    sip_floor_mod, sip_hash24,
 };
-use serde_json::{json, Map, Value};
+use serde_json::{Map, Value, json};
 
+use crate::suite::Form;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::Form;
 
 /// The forms of this area.
 pub(crate) const FORMS: &[Form] = &[

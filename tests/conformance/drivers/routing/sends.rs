@@ -5,12 +5,12 @@ use lockstep_sim::protocol::fact::{RequestKind, SendFailure};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 use lockstep_sim::rules::message_type::TopicType;
-use lockstep_sim::rules::routing::{java_hash, modulo, SELECTOR_THREW};
+use lockstep_sim::rules::routing::{SELECTOR_THREW, java_hash, modulo};
 
 use super::per_count;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::sender::{Sender, Sent, PROXY};
+use crate::suite::support::sender::{PROXY, Sender, Sent};
 
 /// Sends one message of each message group through the proxy.
 fn through_proxy(groups: &[&str], n: u16) -> Result<Sent, Trouble> {

@@ -5,8 +5,8 @@
 use std::fs;
 use std::process::ExitCode;
 
-use super::plan::{self, data_file, Check};
-use crate::{paths, Error, Result};
+use super::plan::{self, Check, data_file};
+use crate::{Error, Result, paths};
 
 const RECORD: &str = "checked-code.txt";
 const HEADER: &str = "\

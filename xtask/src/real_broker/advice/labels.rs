@@ -1,6 +1,6 @@
 //! Rules for the labels of a block, and for the advice that repeats them in both languages.
 
-use super::block::{Section, SHELL};
+use super::block::{SHELL, Section};
 
 const LABELS: [&str; 4] = ["DESTRUCTIVE:", "WAIT:", "OR:", "NOTE:"];
 

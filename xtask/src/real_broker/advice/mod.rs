@@ -17,7 +17,7 @@ use plan::{Check, Job};
 use record::Record;
 
 use super::java::{self, Driver};
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// Runs the checks, one release at a time, and updates the record after each release.
 pub(crate) fn check(args: &[&str]) -> Result<ExitCode> {
@@ -28,7 +28,7 @@ pub(crate) fn check(args: &[&str]) -> Result<ExitCode> {
         _ => {
             return Err(Error::from(
                 "`--advice` takes no other argument than `--changed` or `--code`",
-            ))
+            ));
         }
     };
     let (checks, mut record) = (plan::checks()?, Record::read()?);

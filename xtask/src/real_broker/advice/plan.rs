@@ -3,10 +3,10 @@
 use std::fs;
 use std::path::PathBuf;
 
-use super::block::{self, Section, Target, NAME_SERVER, SHELL};
+use super::block::{self, NAME_SERVER, SHELL, Section, Target};
 use super::{labels, lesson};
 use crate::real_broker::entries;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// Returns the path of a file in the folder of the promises, the faulty blocks and the record.
 pub(super) fn data_file(name: &str) -> PathBuf {

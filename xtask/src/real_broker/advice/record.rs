@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use super::plan::{data_file, Check};
+use super::plan::{Check, data_file};
 use crate::Result;
 
 const FILE: &str = "checked.txt";

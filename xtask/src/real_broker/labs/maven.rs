@@ -163,9 +163,10 @@ fn other_processes() -> Result<Vec<String>> {
         // An orphan that has ended stays a zombie, because xtask is the namespace's init process.
         let stat = fs::read_to_string(entry.path().join("stat")).unwrap_or_default();
         if let Some((id_and_name, state)) = stat.rsplit_once(") ")
-            && !state.starts_with('Z') {
-                found.push(format!("{id_and_name})"));
-            }
+            && !state.starts_with('Z')
+        {
+            found.push(format!("{id_and_name})"));
+        }
     }
     Ok(found)
 }

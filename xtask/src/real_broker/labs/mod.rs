@@ -16,7 +16,7 @@ use zip::ZipArchive;
 
 use super::java;
 use crate::labs::{self, Lab};
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 /// The argument with which xtask starts itself in the namespaces.
 const IN_NAMESPACE: &str = "--in-namespace";

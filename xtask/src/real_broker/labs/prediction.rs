@@ -6,7 +6,7 @@ use std::path::Path;
 use super::replace_once;
 use crate::labs::Lab;
 use crate::process::Process;
-use crate::{paths, Error, Result};
+use crate::{Error, Result, paths};
 
 const LESSON: &str = "www/lessons/core-01-why-order-matters.scn";
 

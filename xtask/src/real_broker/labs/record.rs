@@ -7,7 +7,7 @@ use hmac_sha256::Hash;
 use super::fix;
 use super::prediction::{self, Stage};
 use crate::labs::Lab;
-use crate::{paths, Result};
+use crate::{Result, paths};
 
 const HEADER: &str = "\
 # Written by `cargo xtask real-broker --labs`; do not edit.

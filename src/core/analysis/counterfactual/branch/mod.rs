@@ -4,8 +4,8 @@ mod effect_matcher;
 
 use std::collections::BTreeSet;
 
-pub use effect_matcher::gets_by_hand;
 use effect_matcher::EffectMatcher;
+pub use effect_matcher::gets_by_hand;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Model;
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};

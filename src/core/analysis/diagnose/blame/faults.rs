@@ -6,14 +6,14 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 
-use super::replay::Replay;
 use super::BlameCheck;
+use super::replay::Replay;
 use crate::counterfactual::Change;
+use crate::diagnose::Cause;
 use crate::diagnose::fixes::injected_faults;
 use crate::diagnose::grouping::Bucket;
 use crate::diagnose::replay::ChangedRun;
 use crate::diagnose::rules::{Attribution, LATE_CAUSE_MS};
-use crate::diagnose::Cause;
 use crate::measure::{Observer, Occurrence};
 
 /// The faults that a cause cites, by their start times. Faults that begin together cannot be told

@@ -4,9 +4,9 @@ use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::processed::Tally;
 use lockstep_sim::protocol::fact::Fact;
 
+use crate::diagnose::Cause;
 use crate::diagnose::replay::{Match, Matcher, SAME_PERCENT};
 use crate::diagnose::rules::{self, Attribution, Context};
-use crate::diagnose::Cause;
 use crate::measure::{Detail, Measurement, Occurrence};
 
 /// A replay beside its run.

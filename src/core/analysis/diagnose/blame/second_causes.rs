@@ -8,7 +8,7 @@ use lockstep_sim::world::World;
 use super::replay::Replay;
 use super::{BlameCheck, Corrections};
 use crate::diagnose::cause::Key;
-use crate::diagnose::grouping::{bucket_key, Bucket};
+use crate::diagnose::grouping::{Bucket, bucket_key};
 use crate::diagnose::{Cause, SymptomKind};
 use crate::measure::Measurement;
 

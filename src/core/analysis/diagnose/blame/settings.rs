@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{GroupId, MessageQueue};
 
-use super::replay::Replay;
 use super::BlameCheck;
+use super::replay::Replay;
 use crate::counterfactual::Change;
 use crate::diagnose::cause::Key;
 use crate::diagnose::fixes::{is_limited_by_pauses, right_release, right_setting};
@@ -14,8 +14,8 @@ use crate::diagnose::replay::ChangedRun;
 use crate::diagnose::rules::{self, Attribution};
 use crate::diagnose::{Cause, SymptomKind};
 use crate::measure::{Detail, Measurement, Occurrence};
-use crate::status::config_history::is_ordered_at;
 use crate::status::Reason;
+use crate::status::config_history::is_ordered_at;
 
 /// The state of the tests of settings.
 pub(super) struct Tests {

@@ -7,10 +7,10 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::pop::PopCommand;
 
-use super::{round_down, round_up, Candidate, Scope};
+use super::{Candidate, Scope, round_down, round_up};
 use crate::counterfactual::Change;
 use crate::diagnose::{RemedyKind as Kind, RootFactor};
-use crate::measure::{thread_count, Bottleneck, MAX_LOAD};
+use crate::measure::{Bottleneck, MAX_LOAD, thread_count};
 use crate::status::config_history::is_ordered_at;
 
 /// The queue counts to suggest.

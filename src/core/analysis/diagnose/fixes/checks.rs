@@ -17,7 +17,7 @@ use crate::diagnose::rules::{Attribution, WITH_RENEWAL};
 use crate::diagnose::{Cause, Held, RemedyKind, RootFactor};
 use crate::measure::Observer;
 use crate::problem::RootCause;
-use crate::status::{faults, Reason, Run};
+use crate::status::{Reason, Run, faults};
 
 /// Maximum number of faults to try removing individually.
 const MAX_FAULTS: usize = 3;
@@ -148,10 +148,10 @@ pub(in crate::diagnose) fn right_setting(
         Cause::NotCommitted { .. } => RemedyKind::AutoCommit,
         cause => match cause {
             Cause::Broken { root_cause: RootCause::QueuesChanged { .. }, .. } => {
-                return Scope::new(observer, bucket).checks(cause).pop()
+                return Scope::new(observer, bucket).checks(cause).pop();
             }
             Cause::Broken { root_cause: RootCause::BrokersChanged { .. }, .. } => {
-                return without_outages(&observer.run)
+                return without_outages(&observer.run);
             }
             Cause::Broken { root_cause: RootCause::RoundRobin { .. }, .. } => {
                 RemedyKind::HashSelector

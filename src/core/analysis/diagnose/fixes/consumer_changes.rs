@@ -7,10 +7,10 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopFact, PopSetting, SimpleMode};
 use lockstep_sim::protocol::property::Property;
 
-use super::{round_up, Candidate, Scope};
+use super::{Candidate, Scope, round_up};
+use crate::counterfactual::Change;
 use crate::counterfactual::edit::{instead, without};
 use crate::counterfactual::safety::min_invisible_ms;
-use crate::counterfactual::Change;
 use crate::diagnose::RemedyKind as Kind;
 use crate::measure::thread_count;
 use crate::status::ownership;

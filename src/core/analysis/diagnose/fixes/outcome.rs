@@ -12,7 +12,7 @@ use crate::counterfactual::safety::PoisonMessages;
 use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::Bucket;
 use crate::diagnose::{RemedyEffect, SymptomKind};
-use crate::measure::{Detail, Measurement, Occurrence, Throughput, LONG_STALL_MS};
+use crate::measure::{Detail, LONG_STALL_MS, Measurement, Occurrence, Throughput};
 use crate::summary::Summary;
 
 /// The number of further unfinished messages, or of further hindered sends, that is a backlog.
@@ -24,11 +24,7 @@ const STALL_TOLERANCE_MS: Ms = 1_000;
 
 /// The size of an occurrence: its duration if it is a stall.
 fn weight(one: &Occurrence) -> i64 {
-    if one.is_stall() {
-        one.until_ms - one.from_ms
-    } else {
-        1
-    }
+    if one.is_stall() { one.until_ms - one.from_ms } else { 1 }
 }
 
 /// Counts the sends that report a failure, wait long in their producer or are still there at the end.

@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
+use super::Verifier;
 use super::combine::combined;
 use super::outcome::Outcome;
-use super::Verifier;
 use crate::counterfactual::Change;
 use crate::diagnose::cause::Key;
 use crate::diagnose::{Diagnosis, Finding, Plan, Remedy, RemedyKind, SymptomKind, Unaddressed};
@@ -237,11 +237,7 @@ impl Verifier<'_> {
         let Some(with) = self.replay_steps(&steps) else { return steps };
         let without = self.replay_steps(&rest).unwrap_or_else(|| Rc::clone(&self.before));
         let is_hidden = left.iter().any(|key| with.disorder(*key) < without.disorder(*key));
-        if is_hidden && !self.before.is_harmed(&without, false) {
-            rest
-        } else {
-            steps
-        }
+        if is_hidden && !self.before.is_harmed(&without, false) { rest } else { steps }
     }
 
     /// Returns the steps, whose run has this outcome, with the best harmless option for a finding.

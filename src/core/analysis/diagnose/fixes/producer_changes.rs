@@ -9,8 +9,8 @@ use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::{Candidate, Scope};
-use crate::counterfactual::edit::instead;
 use crate::counterfactual::Change;
+use crate::counterfactual::edit::instead;
 use crate::diagnose::RemedyKind as Kind;
 use crate::measure::Detail;
 

@@ -8,10 +8,10 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 
-use super::{outcome, Scope, Verifier};
-use crate::counterfactual::{attempt, verified_fixes, Change, Counterfactual, Effect};
+use super::{Scope, Verifier, outcome};
+use crate::counterfactual::{Change, Counterfactual, Effect, attempt, verified_fixes};
 use crate::diagnose::{Remedy, RemedyKind, SymptomKind};
-use crate::explain::{why, About, Run};
+use crate::explain::{About, Run, why};
 use crate::measure::Occurrence;
 
 /// Maximum number of ways to end an incident, besides a repair.

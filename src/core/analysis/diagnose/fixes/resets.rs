@@ -5,11 +5,11 @@ use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::protocol::command::{Command, ResetTarget};
 
 use super::{Candidate, Scope};
-use crate::counterfactual::{Change, AFTERMATH_MS};
+use crate::counterfactual::{AFTERMATH_MS, Change};
 use crate::diagnose::{RemedyKind as Kind, SymptomKind};
-use crate::measure::{is_destroyed, Call, Detail, Occurrence};
+use crate::measure::{Call, Detail, Occurrence, is_destroyed};
 use crate::status::calls::succeeds_at;
-use crate::status::{config_history, Reason, SkippedBy};
+use crate::status::{Reason, SkippedBy, config_history};
 
 impl Scope<'_> {
     /// Whether an occurrence is a skipped message of the finding's topic and consumer groups.

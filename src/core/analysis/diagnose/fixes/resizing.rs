@@ -7,8 +7,8 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::{Candidate, Scope};
-use crate::counterfactual::edit::instead;
 use crate::counterfactual::Change;
+use crate::counterfactual::edit::instead;
 use crate::diagnose::RemedyKind as Kind;
 
 /// The times to try for the consumers to drain a topic.

@@ -8,13 +8,13 @@ use lockstep_sim::rules::retry::limit_makes_dead_letters;
 use lockstep_sim::world::World;
 
 use super::{Candidate, Scope};
-use crate::counterfactual::safety::{PoisonMessages, SET_ASIDE_RETRIES};
 use crate::counterfactual::Change;
+use crate::counterfactual::safety::{PoisonMessages, SET_ASIDE_RETRIES};
 use crate::diagnose::grouping::was_skipped_in_outage;
 use crate::diagnose::retry_schedule::{last_retry_ms, present_pause_ms, retry_at_ms};
 use crate::diagnose::{RemedyKind as Kind, RetryLimit, RootFactor, SymptomKind};
-use crate::measure::{Occurrence, LONG_STALL_MS};
-use crate::status::{config_history, ownership, Run};
+use crate::measure::{LONG_STALL_MS, Occurrence};
+use crate::status::{Run, config_history, ownership};
 
 /// The outage that a suggested limit outlasts. Core lesson 9 advises the same.
 const OUTAGE_MS: Ms = 600_000;

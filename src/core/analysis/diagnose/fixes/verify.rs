@@ -13,13 +13,13 @@ use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::protocol::command::Label;
 use lockstep_sim::session::Session;
 
-use super::bad_consumers::{suspects, Suspect};
+use super::bad_consumers::{Suspect, suspects};
 use super::outcome::Outcome;
 use super::plan::Options;
 use super::verdict::Rejection;
 use super::{Candidate, Scope};
 use crate::counterfactual::branch::new_violations;
-use crate::counterfactual::{with_change, Change};
+use crate::counterfactual::{Change, with_change};
 use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::{self, Bucket};
 use crate::diagnose::replay::{ChangedRun, Limits, Matcher};

@@ -31,10 +31,6 @@ impl Limits {
         Self { causes: 2, remedies: 4, plan: 1, follow_ups: 0, is_thorough: false };
 
     pub(in crate::diagnose) fn of(run: &Measurement<'_>) -> Self {
-        if run.session.facts().len() < LARGE_RUN {
-            Self::USUAL
-        } else {
-            Self::OF_LARGE_RUN
-        }
+        if run.session.facts().len() < LARGE_RUN { Self::USUAL } else { Self::OF_LARGE_RUN }
     }
 }

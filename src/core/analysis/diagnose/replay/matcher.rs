@@ -6,7 +6,7 @@ use std::mem::discriminant;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms};
 use lockstep_sim::protocol::command::Label;
 
-use crate::measure::{Detail, Measurement, Occurrence, Stall, SymptomKind, MIN_STALL_MS};
+use crate::measure::{Detail, MIN_STALL_MS, Measurement, Occurrence, Stall, SymptomKind};
 
 /// The time by which an occurrence may shift in a replay and still be the same.
 const TOLERANCE_MS: Ms = 1_000;

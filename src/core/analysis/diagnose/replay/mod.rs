@@ -7,11 +7,11 @@ mod recurrence;
 
 pub(super) use limits::Limits;
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::session::{RunLimit, Session, MAX_EVENTS};
+use lockstep_sim::session::{MAX_EVENTS, RunLimit, Session};
 pub(super) use matcher::{Match, Matcher, SAME_PERCENT};
 pub use recurrence::{Harm, Recurrence};
 
-use crate::counterfactual::{with_change, Change};
+use crate::counterfactual::{Change, with_change};
 use crate::index::FactIndex;
 use crate::measure::Measurement;
 

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::pop::{ActKind, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 use lockstep_sim::session::Session;
 
-use crate::limits::{rejected_polls, RejectedPolls};
+use crate::limits::{RejectedPolls, rejected_polls};
 use crate::measure::Observer;
 
 pub(in crate::diagnose) struct Context<'a> {

@@ -8,9 +8,9 @@ use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::{Attribution, Case, Cause, Symptom};
 use crate::command_index::CommandKey;
-use crate::measure::{Detail, SymptomKind, MIN_STALL_MS};
+use crate::measure::{Detail, MIN_STALL_MS, SymptomKind};
 use crate::problem::Held;
-use crate::status::{ownership, Reason};
+use crate::status::{Reason, ownership};
 
 /// Source: proxy `SendMessageActivity.validateDelayTime`, `HookUtils.transformTimerMessage`.
 pub(super) fn above_limit(case: &Case<'_>) -> Option<Attribution> {

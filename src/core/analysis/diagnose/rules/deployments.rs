@@ -11,7 +11,7 @@ use super::{Attribution, Case, Cause, Symptom};
 use crate::guarantee::Missing;
 use crate::index::Category;
 use crate::measure::{Call, Detail};
-use crate::status::{config_history, message, ownership, skipped, Reason, Run, SkippedBy};
+use crate::status::{Reason, Run, SkippedBy, config_history, message, ownership, skipped};
 
 impl Case<'_> {
     /// Returns the two calls if their consumers were running at the same time.
@@ -140,7 +140,7 @@ pub(super) fn broadcasting(case: &Case<'_>) -> Option<Attribution> {
     let is_own = |client: ClientId| observer.broadcast_consumer(client) == Some(consumer);
     match case.one.detail {
         Detail::Behind { .. } => {
-            return Some(Attribution::of(Cause::BroadcastConsumerStuck { client: consumer }, []))
+            return Some(Attribution::of(Cause::BroadcastConsumerStuck { client: consumer }, []));
         }
         Detail::Missed => {}
         _ => return None,

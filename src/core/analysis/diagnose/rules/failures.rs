@@ -10,7 +10,7 @@ use super::{Attribution, Case, Cause, RootFactor, Symptom};
 use crate::counterfactual::{self, Change};
 use crate::diagnose::retry_schedule::wait_ms;
 use crate::guarantee::Missing;
-use crate::measure::{later_messages, Call, Detail, Observer, MIN_STALL_MS, POISON};
+use crate::measure::{Call, Detail, MIN_STALL_MS, Observer, POISON, later_messages};
 use crate::problem::Above;
 use crate::status::calls::succeeds_at;
 use crate::status::{config_history, message, ownership};

@@ -29,7 +29,7 @@ use crate::guarantee::Missing;
 use crate::measure::{self, Call, Detail, History, Observer, Occurrence, Waits};
 use crate::problem::{Held, RootCause};
 use crate::status::handover::lost_unlock;
-use crate::status::{message, Explanation, GroupState, Headline, QueueState, Reason, Run};
+use crate::status::{Explanation, GroupState, Headline, QueueState, Reason, Run, message};
 use crate::violation::root_cause_of;
 
 /// A cause that begins this long after a stall is not the cause of that stall.

@@ -11,7 +11,7 @@ use super::context::failed_ack;
 use super::{Attribution, Case, Cause, Symptom};
 use crate::measure::{Call, Detail, History, LONG_STALL_MS};
 use crate::problem::Held;
-use crate::status::{message, Reason};
+use crate::status::{Reason, message};
 
 /// A release whose proxy renews the invisible time for a gRPC push consumer.
 pub(in crate::diagnose) const WITH_RENEWAL: Version = Version(5, 5, 0);

@@ -8,7 +8,7 @@ use super::stalls::Stalled;
 use super::{Attribution, Case, Cause, LATE_CAUSE_MS};
 use crate::measure::{Detail, Observer};
 use crate::problem::Held;
-use crate::status::{replicas, Reason, SkippedBy};
+use crate::status::{Reason, SkippedBy, replicas};
 
 /// The consumer offset was committed to one replica, and the next consumer read it from another.
 /// Source: `SlaveSynchronize.syncConsumerOffset`, which copies only from master to slave.

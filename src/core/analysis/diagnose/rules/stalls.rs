@@ -9,18 +9,18 @@ use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::{
-    deployments, handover, replication, Attribution, Case, Cause, RootFactor, Symptom,
-    LATE_CAUSE_MS,
+    Attribution, Case, Cause, LATE_CAUSE_MS, RootFactor, Symptom, deployments, handover,
+    replication,
 };
 use crate::explain::why;
 use crate::index::Category;
 use crate::measure::{
-    is_obstacle, Call, Detail, Observer, Period, Stall, SymptomKind, WaitKind, LONG_STALL_MS,
-    MIN_STALL_MS,
+    Call, Detail, LONG_STALL_MS, MIN_STALL_MS, Observer, Period, Stall, SymptomKind, WaitKind,
+    is_obstacle,
 };
 use crate::problem::Held;
 use crate::status::parked_receives::parked_elsewhere;
-use crate::status::{message, replicas, About, Reason, Run};
+use crate::status::{About, Reason, Run, message, replicas};
 
 /// A handover that stalls a queue for longer than this has failed on its first attempt.
 const HANDOVER_MS: Ms = 15_000;
@@ -433,9 +433,10 @@ pub(super) fn obstacle(case: &Case<'_>) -> Option<Attribution> {
     };
     // The rules for stalls also say why no slave takes over.
     if let (Reason::BrokerDown { broker, .. }, Detail::Idle(_)) = (reason, &case.one.detail)
-        && replicas::standby(observer.run.world, group, broker).is_some() {
-            return None;
-        }
+        && replicas::standby(observer.run.world, group, broker).is_some()
+    {
+        return None;
+    }
     let since = case.history.first_copy().map(|(stored, ..)| stored).or(case.history.accepted())?;
     let problem =
         Cause::Stands { msg, group, reason, waited_ms: observer.until_ms - observer.at_ms(since) };
@@ -640,7 +641,7 @@ pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
             Cause::Status { msg, at_ms: one.until_ms, reason }
         }
         _ if one.is_minor || !matches!(one.kind, SymptomKind::Stalled | SymptomKind::Late) => {
-            return None
+            return None;
         }
         _ if one.is_ongoing => at(&observer.run, one.until_ms)?,
         _ => {

@@ -7,9 +7,9 @@ use lockstep_sim::protocol::fact::{DropReason, Fact, GrantKind, ResetHow, StopKi
 use lockstep_sim::protocol::pop::{ActKind, PopFact};
 
 use super::{Attribution, Case, Cause, Symptom};
-use crate::guarantee::{can_await_termination, Missing};
+use crate::guarantee::{Missing, can_await_termination};
 use crate::index::Category;
-use crate::measure::{Call, Detail, Observer, Occurrence, MIN_STALL_MS};
+use crate::measure::{Call, Detail, MIN_STALL_MS, Observer, Occurrence};
 use crate::problem::Held;
 use crate::status::config_history;
 

@@ -11,7 +11,7 @@ use crate::guarantee::Missing;
 use crate::index::Category;
 use crate::measure::Detail;
 use crate::problem::Held;
-use crate::status::{faults, sending, transactions, Reason, SkippedBy};
+use crate::status::{Reason, SkippedBy, faults, sending, transactions};
 
 pub(super) fn send_failed(case: &Case<'_>) -> Option<Attribution> {
     let Detail::Refused(failure) = case.one.detail else { return None };

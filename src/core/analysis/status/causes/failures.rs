@@ -8,7 +8,7 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::protocol::property::PropertyKind;
 
 use super::Chain;
-use crate::status::{faults, message, rollback, Doing, Reason, Run};
+use crate::status::{Doing, Reason, Run, faults, message, rollback};
 
 /// Whether a consumer's listener accepts only one key and the message has another.
 pub(crate) fn is_foreign(run: &Run<'_>, client: ClientId, msg: MsgId) -> bool {

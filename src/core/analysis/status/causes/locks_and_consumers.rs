@@ -4,8 +4,8 @@ use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, Par
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{CloseCause, Fact};
 
-use super::{starts, Chain};
-use crate::status::{faults, LockState, WorkState};
+use super::{Chain, starts};
+use crate::status::{LockState, WorkState, faults};
 
 impl Chain<'_, '_> {
     pub(super) fn lock(&mut self, queue: MessageQueue, group: GroupId, state: LockState) {

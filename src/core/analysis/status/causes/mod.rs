@@ -16,7 +16,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 
 use super::faults::Fault;
-use super::{message, refinement, About, Bound, Core, Headline, Reason, Run, SecondaryReason};
+use super::{About, Bound, Core, Headline, Reason, Run, SecondaryReason, message, refinement};
 use crate::index::Newest;
 
 /// One step of a causal chain.

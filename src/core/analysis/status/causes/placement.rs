@@ -7,8 +7,8 @@ use lockstep_sim::protocol::fact::{Fact, RequestKind};
 use lockstep_sim::protocol::pop::{AckResult, PopCommand, PopFact};
 use lockstep_sim::runtime::names::TopicUse;
 
-use super::{sends, Chain};
-use crate::status::{grpc, message, skipped, Longer, Reason, SkippedBy};
+use super::{Chain, sends};
+use crate::status::{Longer, Reason, SkippedBy, grpc, message, skipped};
 
 impl Chain<'_, '_> {
     /// Adds the latest store of a message that is visible to a consumer group, and the command that

@@ -7,8 +7,8 @@ use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, RequestKind};
 use lockstep_sim::protocol::pop::{AckResult, PopCommand, PopFact};
 
-use super::{starts, Chain};
-use crate::status::{faults, handover, message, Reason, Run};
+use super::{Chain, starts};
+use crate::status::{Reason, Run, faults, handover, message};
 
 impl Chain<'_, '_> {
     /// Adds the causes of a stalled queue or consumer.

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::{Decision, DeleteReason, Fact, RequestKind, Se
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::Chain;
-use crate::status::{faults, Reason, Undone};
+use crate::status::{Reason, Undone, faults};
 
 impl Chain<'_, '_> {
     pub(super) fn unstored(&mut self, msg: MsgId, reason: &Reason) {

@@ -14,7 +14,7 @@ use lockstep_sim::world::World;
 use owners::{cut_off, lock_missing, unregistered};
 pub(crate) use owners::{delayed_unlock_at_ms, not_taken, without_owner};
 
-use super::{calls, handover, lost_requests, ownership, Doing, Reason, Run};
+use super::{Doing, Reason, Run, calls, handover, lost_requests, ownership};
 
 /// Returns the reason if a message is in a listener call or being sent back. A call that was due to
 /// end during a hang ends when the process resumes.
@@ -112,10 +112,9 @@ fn orderly(
         return Reason::Uncommitted { client: id };
     }
     let by_group = world.shared.model.blocking == Blocking::MessageGroup;
-    if by_group
-        && let Some(reason) = held_by_group(world, client, entry, &own) {
-            return reason;
-        }
+    if by_group && let Some(reason) = held_by_group(world, client, entry, &own) {
+        return reason;
+    }
     let head = match by_group {
         // The running call must end first; then the lowest offset of an unblocked group is taken.
         true => called().min_by_key(|m| m.offset).copied().or(ahead),

@@ -8,7 +8,7 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::event::{ClientTimer, Event};
 use lockstep_sim::world::World;
 
-use crate::status::{ownership, Reason, Refusing, Run};
+use crate::status::{Reason, Refusing, Run, ownership};
 
 pub(super) fn lock_missing(
     world: &World,

@@ -2,8 +2,8 @@
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
 use lockstep_sim::model::{Blocking, NEVER};
-use lockstep_sim::nodes::broker::pop::order_info::OrderRules;
 use lockstep_sim::nodes::broker::pop::PollKey;
+use lockstep_sim::nodes::broker::pop::order_info::OrderRules;
 use lockstep_sim::nodes::consumer::grpc::GrpcClient;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
@@ -13,7 +13,7 @@ use lockstep_sim::protocol::pop_packet::PopRequest;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 
-use crate::status::{lost_requests, ownership, Reason, Refusing, Run};
+use crate::status::{Reason, Refusing, Run, lost_requests, ownership};
 
 /// Returns the consumer that received the latest POP of a record.
 pub(super) fn receiver(

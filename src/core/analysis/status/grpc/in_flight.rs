@@ -2,8 +2,8 @@
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::model::Blocking;
-use lockstep_sim::nodes::broker::pop::order_info::OrderRules;
 use lockstep_sim::nodes::broker::Broker;
+use lockstep_sim::nodes::broker::pop::order_info::OrderRules;
 use lockstep_sim::nodes::consumer::grpc::GrpcClient;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
@@ -12,7 +12,7 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::world::World;
 
 use super::awaits_reset;
-use crate::status::{finished, ownership, Longer, Run};
+use crate::status::{Longer, Run, finished, ownership};
 
 /// Returns the condition that affects when an invisible message is delivered again.
 pub(super) fn longer(

@@ -14,7 +14,7 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::pop_packet::Act;
 use lockstep_sim::world::World;
 
-use super::{calls, finished, Doing, Reason, Run};
+use super::{Doing, Reason, Run, calls, finished};
 
 /// Returns the reason if a consumer has a message: in a call, in a sequence, or held by the
 /// application.

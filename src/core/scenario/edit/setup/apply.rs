@@ -3,9 +3,9 @@
 use super::declaration::{Declaration, Place};
 use super::key::NEVER;
 use super::read::{client, members};
-use super::source::{name, replace, Entry, LineEdit, Source};
+use super::source::{Entry, LineEdit, Source, name, replace};
 use super::traffic::end_edits;
-use super::{brokers, restart, Setup, SetupEdit, SetupError, SetupItem, SetupKey as Key};
+use super::{Setup, SetupEdit, SetupError, SetupItem, SetupKey as Key, brokers, restart};
 use crate::syntax::action::Action;
 use crate::syntax::lex::quote;
 use crate::syntax::value::time;

@@ -6,7 +6,7 @@ use std::ops::Range;
 use winnow::stream::TokenSlice;
 
 use crate::syntax::grammar::Grammar;
-use crate::syntax::lex::{lex, Token, TokenKind};
+use crate::syntax::lex::{Token, TokenKind, lex};
 use crate::syntax::matcher::{Matcher, Misses};
 use crate::syntax::names::Declared;
 use crate::syntax::span::SourceLine;

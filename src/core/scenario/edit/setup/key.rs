@@ -1,10 +1,10 @@
 //! The settings that a form offers: their syntax, defaults and permitted values.
 
-use super::declaration::{Declaration, Place};
 use super::SetupError;
+use super::declaration::{Declaration, Place};
 use crate::input::normalize;
 use crate::syntax::parse::parse;
-use crate::syntax::slot::{slot, Reader, MODELS, TOPIC_TYPES};
+use crate::syntax::slot::{MODELS, Reader, TOPIC_TYPES, slot};
 use lockstep_sim::protocol::property::{Descriptor, Owner, PropertyKind, Values};
 use lockstep_sim::rules::delay::DelayTable;
 use lockstep_sim::world::capacity::Capacity;

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::command::Command;
 use super::apply::client_suffix;
 use super::key::NEVER;
 use super::read::members;
-use super::source::{checked, LineEdit, Source};
+use super::source::{LineEdit, Source, checked};
 use super::{Setup, SetupEdit, SetupError, SetupItem, SetupKey as Key};
 use crate::syntax::lex::quote;
 use crate::syntax::value::write_time;

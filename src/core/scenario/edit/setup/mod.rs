@@ -20,8 +20,8 @@ pub use live::live_commands;
 pub use parameter::{Parameter, Varied};
 pub use title::with_title;
 pub use traffic::{
-    extend_run, replace_traffic, set_traffic, traffic_from_start, Traffic, MAX_TRAFFIC_RATE,
-    RUN_EXTENSION_MS,
+    MAX_TRAFFIC_RATE, RUN_EXTENSION_MS, Traffic, extend_run, replace_traffic, set_traffic,
+    traffic_from_start,
 };
 
 use crate::diagnostic::Diagnostic;

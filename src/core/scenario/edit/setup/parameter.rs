@@ -3,7 +3,7 @@
 use super::apply::set;
 use super::declaration::Declaration;
 use super::read::client;
-use super::source::{checked, LineEdit, Source};
+use super::source::{LineEdit, Source, checked};
 use super::traffic::{first_rate, rate_edits};
 use super::{Setup, SetupError, SetupInput, SetupItem, SetupKey as Key};
 use crate::compile::load;

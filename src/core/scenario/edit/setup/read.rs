@@ -8,9 +8,9 @@ use lockstep_sim::protocol::property::Owner;
 
 use super::declaration::{Declaration, Place};
 use super::key::{NEVER, PROPERTIES};
-use super::source::{declared, name, Entry, Source};
+use super::source::{Entry, Source, declared, name};
 use super::{
-    brokers, restart, traffic, Setup, SetupField, SetupItem, SetupKey as Key, SetupSection,
+    Setup, SetupField, SetupItem, SetupKey as Key, SetupSection, brokers, restart, traffic,
 };
 use crate::syntax::action::{Action, ConsumerKind};
 use crate::syntax::lex::quote;

@@ -3,7 +3,7 @@
 use super::declaration::Declaration;
 use super::key::NEVER;
 use super::read::field;
-use super::source::{replace, Entry, LineEdit, Source};
+use super::source::{Entry, LineEdit, Source, replace};
 use super::{SetupError, SetupField, SetupKey as Key};
 use crate::syntax::action::Action;
 use crate::syntax::lex::{lex, quote};

@@ -16,8 +16,8 @@ use crate::syntax::ast::{Line, Scenario, Statement};
 use crate::syntax::lex::lex;
 use crate::syntax::parse::parse;
 use crate::syntax::prose::first_word;
-use crate::syntax::span::split;
 use crate::syntax::span::Name;
+use crate::syntax::span::split;
 
 /// A declaration or timed statement.
 #[derive(Clone, Copy)]

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::distribution::Distribution;
 
 use super::apply::set_run;
 use super::declaration::{Declaration, Place};
-use super::source::{replace, LineEdit, Source};
+use super::source::{LineEdit, Source, replace};
 use super::{Setup, SetupError, SetupKey};
 use crate::syntax::action::Action;
 use crate::syntax::lex::quote;

@@ -5,7 +5,7 @@ use lockstep_sim::protocol::command::Attempts;
 
 use super::declarations::queue_counts;
 use super::options::settings;
-use super::{form, Make, Section};
+use super::{Make, Section, form};
 use crate::syntax::action::Action;
 use crate::syntax::captures::Captures;
 
@@ -29,11 +29,48 @@ pub(super) const ACTIONS: Section = Section {
             "at 3s A2 takes 2s once, at c1",
             Make::Action(handle),
         ),
-        form("<group> pauses", "Calls suspend() on the consumer group's running 4.x consumers, which stop pulling and rebalancing. gRPC consumers have no suspend(), and consumers that start later are not paused.", "", "at 5s billing pauses", Make::Action(|c| Some(Action::Pause { group: c.name("group")? }))),
-        form("<group> resumes", "Calls resume() on the consumer group's 4.x consumers, which rebalance and resume pulling.", "", "at 9s billing resumes", Make::Action(|c| Some(Action::Resume { name: c.name("group")? }))),
-        form("<group> {group}+", "Changes the settings of a consumer group.", "", "at 20s billing max-reconsume-times 3", Make::Action(group_settings)),
-        form("<topic> {queue-counts}+", "Changes the topic's queue counts.", "", "at 20s orders 8 write queues", Make::Action(|c| Some(Action::Queues { topic: c.name("topic")?, queues: queue_counts(c) }))),
-        form("set <constant> <value>", "Changes a model constant.", "", "at 5s set pullBatchSize 1", Make::Action(|c| Some(Action::Set { constant: c.name("constant")?, value: c.spanned_number("value")? }))),
+        form(
+            "<group> pauses",
+            "Calls suspend() on the consumer group's running 4.x consumers, which stop pulling and rebalancing. gRPC consumers have no suspend(), and consumers that start later are not paused.",
+            "",
+            "at 5s billing pauses",
+            Make::Action(|c| Some(Action::Pause { group: c.name("group")? })),
+        ),
+        form(
+            "<group> resumes",
+            "Calls resume() on the consumer group's 4.x consumers, which rebalance and resume pulling.",
+            "",
+            "at 9s billing resumes",
+            Make::Action(|c| Some(Action::Resume { name: c.name("group")? })),
+        ),
+        form(
+            "<group> {group}+",
+            "Changes the settings of a consumer group.",
+            "",
+            "at 20s billing max-reconsume-times 3",
+            Make::Action(group_settings),
+        ),
+        form(
+            "<topic> {queue-counts}+",
+            "Changes the topic's queue counts.",
+            "",
+            "at 20s orders 8 write queues",
+            Make::Action(|c| {
+                Some(Action::Queues { topic: c.name("topic")?, queues: queue_counts(c) })
+            }),
+        ),
+        form(
+            "set <constant> <value>",
+            "Changes a model constant.",
+            "",
+            "at 5s set pullBatchSize 1",
+            Make::Action(|c| {
+                Some(Action::Set {
+                    constant: c.name("constant")?,
+                    value: c.spanned_number("value")?,
+                })
+            }),
+        ),
     ],
 };
 

@@ -1,10 +1,10 @@
 //! Grammar of the conditions used in expectations and goals.
 
-use super::{form, Make, Section};
+use super::{Make, Section, form};
 use crate::syntax::captures::Captures;
 use crate::syntax::condition::{Condition, Filter, Moment, OffsetKind, Term, Times, When, Who};
 use crate::syntax::events::{
-    EventRow, MessageEvent, CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS,
+    CLIENT_EVENTS, EventRow, MESSAGE_EVENTS, MessageEvent, PARTY_EVENTS, QUEUE_EVENTS, REASONS,
     REFUSALS,
 };
 
@@ -21,12 +21,48 @@ pub(super) const CONDITIONS: Section = Section {
             "order kept in A, B",
             Make::Term(|c| order(c, true)),
         ),
-        form("[stored] order broken [in <series> [at <label>]] [in <group>]", "The opposite of `order kept`. `at` names the message that was processed too early.", "", "order broken in A at A3", Make::Term(|c| order(c, false))),
-        form("one owner per queue [in <group>]", "No two consumers in a consumer group processed messages from the same queue at the same time.", "", "one owner per queue", Make::Term(|c| Some(Term::OneOwner { group: c.name("group") }))),
-        form("<labels> <event> in this order {when place}", "The event occurred for these messages in this order (only first occurrences count).", "", "A1 A2 B1 handled in this order", Make::Term(in_order)),
-        form("<labels> [not] <event> {times when place}", "The event occurred for each of these messages.", "", "B2 handled after A2 dead-lettered", Make::Term(messages)),
-        form("<event> exactly <labels> {when place}", "The event occurred for exactly these messages in exactly this order, including repeats.", "", "delivered exactly A1 A2 A2 A2 A3 in billing", Make::Term(exactly)),
-        form("(every | no) message <event> {times when place}", "The event occurred for every message sent, or for none.", "", "every message handled before 20s", Make::Term(messages)),
+        form(
+            "[stored] order broken [in <series> [at <label>]] [in <group>]",
+            "The opposite of `order kept`. `at` names the message that was processed too early.",
+            "",
+            "order broken in A at A3",
+            Make::Term(|c| order(c, false)),
+        ),
+        form(
+            "one owner per queue [in <group>]",
+            "No two consumers in a consumer group processed messages from the same queue at the same time.",
+            "",
+            "one owner per queue",
+            Make::Term(|c| Some(Term::OneOwner { group: c.name("group") })),
+        ),
+        form(
+            "<labels> <event> in this order {when place}",
+            "The event occurred for these messages in this order (only first occurrences count).",
+            "",
+            "A1 A2 B1 handled in this order",
+            Make::Term(in_order),
+        ),
+        form(
+            "<labels> [not] <event> {times when place}",
+            "The event occurred for each of these messages.",
+            "",
+            "B2 handled after A2 dead-lettered",
+            Make::Term(messages),
+        ),
+        form(
+            "<event> exactly <labels> {when place}",
+            "The event occurred for exactly these messages in exactly this order, including repeats.",
+            "",
+            "delivered exactly A1 A2 A2 A2 A3 in billing",
+            Make::Term(exactly),
+        ),
+        form(
+            "(every | no) message <event> {times when place}",
+            "The event occurred for every message sent, or for none.",
+            "",
+            "every message handled before 20s",
+            Make::Term(messages),
+        ),
         form(
             "(at least <count:who-min> | at most <count:who-max> | <count:who-n> [to <count:who-m>]) (messages | message) <event> {times when place}",
             "The event occurred for this number of distinct messages.",
@@ -34,14 +70,77 @@ pub(super) const CONDITIONS: Section = Section {
             "100 messages handled in billing before 10s",
             Make::Term(messages),
         ),
-        form("<queue> owned by (nobody | <consumer:owner>) at <time:at> [in <group>]", "The consumer that holds an unexpired broker lock on the queue at this time. With concurrent consumption, the consumer that is consuming the queue.", "", "orders q1 owned by c2 at 82s", Make::Term(owner)),
-        form("<queue> [not] <queue-event> {times when place}", "The event occurred for the queue.", "", "q0 locked by c2 at 81s", Make::Term(queue)),
-        form("<labels> [not] invisible at <time:at> [in <group>]", "At this time, the messages have been delivered by POP, are unacknowledged and are still invisible.", "any consumer group", "A1 invisible at 12s", Make::Term(|c| Some(Term::Invisible { labels: c.labels("labels")?, negated: c.has("not"), at_ms: c.ms("at")?, group: c.name("group") }))),
-        form("<labels> (with | without) message-group", "Whether these messages have a message group, as declared by their series.", "", "P1 with message-group", Make::Term(|c| Some(Term::Grouped { labels: c.labels("labels")?, negated: c.has("without") }))),
-        form("(offset | min-offset | max-offset | lag) of <queue> is <number> [at <time:at>] [in <group>]", "The consumer offset stored on the broker, the queue's minimum offset, its max offset (the offset of the next message), or the lag (max offset minus consumer offset).", "at the end of the run", "lag of q1 is 0 at 12s", Make::Term(offset)),
-        form("<consumer> [not] <consumer-event> [with <code>] {times when}", "The event occurred for the consumer. A code applies only to `received-nothing`.", "", "c1 left after 120s", Make::Term(client)),
-        form("<party> [not] <party-event> {times when}", "The event occurred for the node (consumer, producer, broker or proxy).", "", "p1 timed-out twice", Make::Term(party)),
-        form("statement at <time:at> refused [with (<refusal> | <code>)]", "A statement at this time was rejected, optionally with this reason or broker error code.", "any reason", "statement at 5s refused with wrong-state", Make::Term(|c| Some(Term::Refused { at_ms: c.ms("at")?, kind: chosen(REFUSALS, c.text("refusal")), code: c.number("code") }))),
+        form(
+            "<queue> owned by (nobody | <consumer:owner>) at <time:at> [in <group>]",
+            "The consumer that holds an unexpired broker lock on the queue at this time. With concurrent consumption, the consumer that is consuming the queue.",
+            "",
+            "orders q1 owned by c2 at 82s",
+            Make::Term(owner),
+        ),
+        form(
+            "<queue> [not] <queue-event> {times when place}",
+            "The event occurred for the queue.",
+            "",
+            "q0 locked by c2 at 81s",
+            Make::Term(queue),
+        ),
+        form(
+            "<labels> [not] invisible at <time:at> [in <group>]",
+            "At this time, the messages have been delivered by POP, are unacknowledged and are still invisible.",
+            "any consumer group",
+            "A1 invisible at 12s",
+            Make::Term(|c| {
+                Some(Term::Invisible {
+                    labels: c.labels("labels")?,
+                    negated: c.has("not"),
+                    at_ms: c.ms("at")?,
+                    group: c.name("group"),
+                })
+            }),
+        ),
+        form(
+            "<labels> (with | without) message-group",
+            "Whether these messages have a message group, as declared by their series.",
+            "",
+            "P1 with message-group",
+            Make::Term(|c| {
+                Some(Term::Grouped { labels: c.labels("labels")?, negated: c.has("without") })
+            }),
+        ),
+        form(
+            "(offset | min-offset | max-offset | lag) of <queue> is <number> [at <time:at>] [in <group>]",
+            "The consumer offset stored on the broker, the queue's minimum offset, its max offset (the offset of the next message), or the lag (max offset minus consumer offset).",
+            "at the end of the run",
+            "lag of q1 is 0 at 12s",
+            Make::Term(offset),
+        ),
+        form(
+            "<consumer> [not] <consumer-event> [with <code>] {times when}",
+            "The event occurred for the consumer. A code applies only to `received-nothing`.",
+            "",
+            "c1 left after 120s",
+            Make::Term(client),
+        ),
+        form(
+            "<party> [not] <party-event> {times when}",
+            "The event occurred for the node (consumer, producer, broker or proxy).",
+            "",
+            "p1 timed-out twice",
+            Make::Term(party),
+        ),
+        form(
+            "statement at <time:at> refused [with (<refusal> | <code>)]",
+            "A statement at this time was rejected, optionally with this reason or broker error code.",
+            "any reason",
+            "statement at 5s refused with wrong-state",
+            Make::Term(|c| {
+                Some(Term::Refused {
+                    at_ms: c.ms("at")?,
+                    kind: chosen(REFUSALS, c.text("refusal")),
+                    code: c.number("code"),
+                })
+            }),
+        ),
     ],
 };
 

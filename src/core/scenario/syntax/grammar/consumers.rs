@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::StopKind;
 use super::actions::outcome;
 use super::declarations::reads;
 use super::options::part;
-use super::{form, Form, Make, Section};
+use super::{Form, Make, Section, form};
 use crate::syntax::action::{Action, ConsumerKind, ConsumerOptions, OwnKey, ReceiveOptions};
 use crate::syntax::captures::Captures;
 use crate::syntax::span::Spanned;
@@ -39,35 +39,61 @@ pub(super) const CONSUMERS: Section = Section {
             "at 30s c1 starts",
             Make::Action(start),
         ),
-        form("<consumer> resumes", "Resumes a hung consumer.", "", "at 40s c1 resumes", Make::Action(|c| Some(Action::Resume { name: c.name("consumer")? }))),
+        form(
+            "<consumer> resumes",
+            "Resumes a hung consumer.",
+            "",
+            "at 40s c1 resumes",
+            Make::Action(|c| Some(Action::Resume { name: c.name("consumer")? })),
+        ),
         form(
             "<consumer> reads (nothing | <topic> [tagged <word:tag> [or <word:tag>]*] [and <topic> [tagged <word:tag> [or <word:tag>]*]]*)",
             "Changes this consumer's subscription independently of its consumer group.",
             "",
             "at 5s c1 reads orders tagged paid",
-            Make::Action(|c| Some(Action::Subscribe { consumer: c.name("consumer")?, reads: reads(c)? })),
+            Make::Action(|c| {
+                Some(Action::Subscribe { consumer: c.name("consumer")?, reads: reads(c)? })
+            }),
         ),
         form(
             "<consumer> handles only key <word:own-key> [others (succeed | fail | throw | return (null | commit | rollback))]",
             "Makes the listener process only messages with this key and return immediately for all others.",
             "others succeed",
             "at 5s c1 handles only key k1 others fail",
-            Make::Action(|c| Some(Action::OwnKey { consumer: c.name("consumer")?, own: own_key(c)? })),
+            Make::Action(|c| {
+                Some(Action::OwnKey { consumer: c.name("consumer")?, own: own_key(c)? })
+            }),
         ),
-        form("<consumer> receives {receive}", "Calls receive() on a manually controlled SimpleConsumer.", "", "at 3s c1 receives max-message-num 1", Make::Action(|c| Some(Action::Receive { consumer: c.name("consumer")?, options: receive(c) }))),
+        form(
+            "<consumer> receives {receive}",
+            "Calls receive() on a manually controlled SimpleConsumer.",
+            "",
+            "at 3s c1 receives max-message-num 1",
+            Make::Action(|c| {
+                Some(Action::Receive { consumer: c.name("consumer")?, options: receive(c) })
+            }),
+        ),
         form(
             "<consumer> acks (everything | <labels>)",
             "Acknowledges received messages. `everything` acknowledges all of them in the order received.",
             "",
             "at 4s c1 acks A1",
-            Make::Action(|c| Some(Action::Ack { consumer: c.name("consumer")?, labels: c.labels("labels") })),
+            Make::Action(|c| {
+                Some(Action::Ack { consumer: c.name("consumer")?, labels: c.labels("labels") })
+            }),
         ),
         form(
             "<consumer> changes invisible-duration of <label> to <duration:invisible>",
             "Calls changeInvisibleDuration(): the received message becomes visible again after this duration.",
             "",
             "at 4s c1 changes invisible-duration of A1 to 60s",
-            Make::Action(|c| Some(Action::ChangeInvisible { consumer: c.name("consumer")?, label: c.label("label")?, invisible_ms: c.ms("invisible")? })),
+            Make::Action(|c| {
+                Some(Action::ChangeInvisible {
+                    consumer: c.name("consumer")?,
+                    label: c.label("label")?,
+                    invisible_ms: c.ms("invisible")?,
+                })
+            }),
         ),
     ],
 };
@@ -86,7 +112,12 @@ pub(super) const CONSUMER: Section = Section {
         MAX,
         INVISIBLE,
         AWAIT,
-        part("through <proxy>", "The proxy that a gRPC consumer connects to.", "proxy", "through proxy"),
+        part(
+            "through <proxy>",
+            "The proxy that a gRPC consumer connects to.",
+            "proxy",
+            "through proxy",
+        ),
         part(
             "reads (nothing | <topic> [tagged <word:tag> [or <word:tag>]*] [and <topic> [tagged <word:tag> [or <word:tag>]*]]*)",
             "The consumer's subscriptions.",

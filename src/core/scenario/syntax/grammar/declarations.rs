@@ -7,7 +7,7 @@ use lockstep_sim::rules::message_type::TopicType;
 
 use super::consumers::consumer;
 use super::options::{producer_settings, settings};
-use super::{form, Make, Section};
+use super::{Make, Section, form};
 use crate::syntax::action::{Action, ProducerOptions, QueueCounts, Reads};
 use crate::syntax::captures::Captures;
 use crate::syntax::span::Spanned;
@@ -30,7 +30,9 @@ pub(super) const DECLARATIONS: Section = Section {
             "Declares a message series (the A in A1, A2) and the message group (sharding key) whose hash selects the queue, or that the series has no message group.",
             "the series name is used as the message group",
             "series A message-group order-1007",
-            Make::Action(|c| Some(Action::Series { series: c.name("series")?, key: c.text("key") })),
+            Make::Action(|c| {
+                Some(Action::Series { series: c.name("series")?, key: c.text("key") })
+            }),
         ),
         form(
             "group <new-group> reads (nothing | <topic> [tagged <word:tag> [or <word:tag>]*] [and <topic> [tagged <word:tag> [or <word:tag>]*]]*) (orderly | concurrent | fifo) {group}",
@@ -53,7 +55,13 @@ pub(super) const DECLARATIONS: Section = Section {
             "consumer c1 in billing push 2 threads",
             Make::Action(consumer),
         ),
-        form("add broker <new-broker>", "Adds a broker that hosts all topics. The first broker is named `broker`. Routes list brokers in name order.", "", "add broker b2", Make::Action(|c| Some(Action::AddBroker { name: c.name("new-broker")? }))),
+        form(
+            "add broker <new-broker>",
+            "Adds a broker that hosts all topics. The first broker is named `broker`. Routes list brokers in name order.",
+            "",
+            "add broker b2",
+            Make::Action(|c| Some(Action::AddBroker { name: c.name("new-broker")? })),
+        ),
         form(
             "add slave <new-broker> of <broker> [[,] lag <duration>]",
             "Adds a slave, which copies its master's messages and consumer offsets. It has a name of its own here, but its master's brokerName in RocketMQ. `lag`: the time until a stored message is transferred. The settings for replication are listed with the model constants.",
@@ -61,20 +69,34 @@ pub(super) const DECLARATIONS: Section = Section {
             "add slave s1 of broker, lag 2s",
             Make::Action(super::properties::slave),
         ),
-        form("add proxy <new-proxy>", "Adds a proxy. The first proxy is named `proxy`.", "", "add proxy proxy-2", Make::Action(|c| Some(Action::AddProxy { name: c.name("new-proxy")? }))),
+        form(
+            "add proxy <new-proxy>",
+            "Adds a proxy. The first proxy is named `proxy`.",
+            "",
+            "add proxy proxy-2",
+            Make::Action(|c| Some(Action::AddProxy { name: c.name("new-proxy")? })),
+        ),
         form(
             "order-conf of <topic> (is <word:conf> | removed)",
             "Sets or removes the topic's orderTopicConf on the NameServer. Producers build their queue list from it, even if the listed brokers are down. A real NameServer serves it only with orderMessageEnable=true, which the simulation assumes.",
             "none",
             "order-conf of orders is broker:4",
-            Make::Action(|c| Some(Action::OrderConf { topic: c.name("topic")?, conf: c.text("conf") })),
+            Make::Action(|c| {
+                Some(Action::OrderConf { topic: c.name("topic")?, conf: c.text("conf") })
+            }),
         ),
         form(
             "latency [from <party:from>] [to <party:to>] <duration>",
             "Sets the one-way network latency from a node, to a node, or between all nodes if none is specified.",
             "0",
             "latency from c1 to broker 5ms",
-            Make::Action(|c| Some(Action::Latency { from: c.name("from"), to: c.name("to"), ms: c.ms("duration")? })),
+            Make::Action(|c| {
+                Some(Action::Latency {
+                    from: c.name("from"),
+                    to: c.name("to"),
+                    ms: c.ms("duration")?,
+                })
+            }),
         ),
         form(
             "delay-levels <words>",

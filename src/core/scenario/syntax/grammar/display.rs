@@ -1,6 +1,6 @@
 //! Documentation of the lines that describe the diagram. They have their own parsers.
 
-use super::{form, Make, Section};
+use super::{Make, Section, form};
 
 /// The syntax of the lines of a [`Presentation`](crate::Presentation). It is not part of
 /// [`GRAMMAR`](super::GRAMMAR), whose words are respelled as keywords in every statement.

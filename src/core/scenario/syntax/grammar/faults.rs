@@ -4,10 +4,10 @@ use lockstep_sim::protocol::command::ResetTarget;
 use lockstep_sim::protocol::fact::BrokerStop;
 
 use super::options::producer_settings;
-use super::{form, Make, Section};
+use super::{Make, Section, form};
 use crate::syntax::action::{Action, ResetScope};
 use crate::syntax::captures::Captures;
-use crate::syntax::keywords::{grpc_code_of, value_of, PACKETS, REQUESTS};
+use crate::syntax::keywords::{PACKETS, REQUESTS, grpc_code_of, value_of};
 
 /// Infrastructure actions that follow `at <time>`.
 pub(super) const FAULTS: Section = Section {
@@ -29,13 +29,64 @@ pub(super) const FAULTS: Section = Section {
             "at 5s broker loses its disk",
             Make::Action(broker),
         ),
-        form("<proxy> (stops | starts)", "Stops or restarts a proxy.", "", "at 5s proxy stops", Make::Action(|c| Some(Action::RunProxy { proxy: c.name("proxy")?, up: c.has("starts") }))),
-        form("<proxy> answers <request> with <grpc-code>", "Makes the proxy reject requests of this type with a status code.", "", "at 5s proxy answers receive with TOO_MANY_REQUESTS", Make::Action(fail)),
-        form("<proxy> serves <request>", "Makes the proxy accept requests of this type again.", "", "at 9s proxy serves receive", Make::Action(fail)),
-        form("<party> uses <proxy>", "Switches a producer or consumer to another proxy.", "", "at 5s p1 uses proxy", Make::Action(|c| Some(Action::UseProxy { party: c.name("party")?, proxy: c.name("proxy")? }))),
-        form("<producer> {sdk}+", "Changes the settings of a gRPC producer.", "", "at 5s p1 sdk node", Make::Action(|c| Some(Action::ProducerSettings { producer: c.name("producer")?, settings: producer_settings(c) }))),
-        form("cut <party:a> from <party:b>", "Creates a network partition between two nodes. Packets in flight are dropped.", "", "at 20s cut c1 from broker", Make::Action(|c| Some(Action::Cut { a: c.name("a")?, b: c.name("b")? }))),
-        form("heal <party:a> and <party:b>", "Ends a network partition.", "", "at 65s heal c1 and broker", Make::Action(|c| Some(Action::Heal { a: c.name("a")?, b: c.name("b")? }))),
+        form(
+            "<proxy> (stops | starts)",
+            "Stops or restarts a proxy.",
+            "",
+            "at 5s proxy stops",
+            Make::Action(|c| {
+                Some(Action::RunProxy { proxy: c.name("proxy")?, up: c.has("starts") })
+            }),
+        ),
+        form(
+            "<proxy> answers <request> with <grpc-code>",
+            "Makes the proxy reject requests of this type with a status code.",
+            "",
+            "at 5s proxy answers receive with TOO_MANY_REQUESTS",
+            Make::Action(fail),
+        ),
+        form(
+            "<proxy> serves <request>",
+            "Makes the proxy accept requests of this type again.",
+            "",
+            "at 9s proxy serves receive",
+            Make::Action(fail),
+        ),
+        form(
+            "<party> uses <proxy>",
+            "Switches a producer or consumer to another proxy.",
+            "",
+            "at 5s p1 uses proxy",
+            Make::Action(|c| {
+                Some(Action::UseProxy { party: c.name("party")?, proxy: c.name("proxy")? })
+            }),
+        ),
+        form(
+            "<producer> {sdk}+",
+            "Changes the settings of a gRPC producer.",
+            "",
+            "at 5s p1 sdk node",
+            Make::Action(|c| {
+                Some(Action::ProducerSettings {
+                    producer: c.name("producer")?,
+                    settings: producer_settings(c),
+                })
+            }),
+        ),
+        form(
+            "cut <party:a> from <party:b>",
+            "Creates a network partition between two nodes. Packets in flight are dropped.",
+            "",
+            "at 20s cut c1 from broker",
+            Make::Action(|c| Some(Action::Cut { a: c.name("a")?, b: c.name("b")? })),
+        ),
+        form(
+            "heal <party:a> and <party:b>",
+            "Ends a network partition.",
+            "",
+            "at 65s heal c1 and broker",
+            Make::Action(|c| Some(Action::Heal { a: c.name("a")?, b: c.name("b")? })),
+        ),
         form(
             "lose next [<count>] <packet> [from <party:from>] [to <party:to>] [[,] noticed]",
             "Drops the next packets of a type, optionally only for a given source or destination. With `noticed`, the connection breaks and the request fails immediately; otherwise the request times out.",
@@ -58,7 +109,9 @@ pub(super) const FAULTS: Section = Section {
             "Sets a broker's disk usage. High usage triggers earlier file deletion, and writes are rejected above 90%. The broker checks every 10s.",
             "all brokers",
             "at 5s disk of broker 92% full",
-            Make::Action(|c| Some(Action::Disk { broker: c.name("broker"), used_percent: c.number("percent")? })),
+            Make::Action(|c| {
+                Some(Action::Disk { broker: c.name("broker"), used_percent: c.number("percent")? })
+            }),
         ),
         form(
             "reset <group> [in (<queue> | <topic>)] [on <broker>] to (latest | time <time:to> | offset <number:offset>) [[,] without force]",

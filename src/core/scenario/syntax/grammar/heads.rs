@@ -2,7 +2,7 @@
 
 use lockstep_sim::model::Blocking;
 
-use super::{form, Form, Make, Section};
+use super::{Form, Make, Section, form};
 use crate::syntax::ast::Statement;
 
 const fn statement(
@@ -24,9 +24,13 @@ pub(super) const TEXTS: Section = Section {
         statement("title <text>", "The scenario title.", "none", "title The poison message", |c| {
             Some(Statement::Title(c.text("text")?))
         }),
-        statement("about <text>", "A short description of the scenario.", "none", "about One bad message stops its whole queue.", |c| {
-            Some(Statement::About(c.text("text")?))
-        }),
+        statement(
+            "about <text>",
+            "A short description of the scenario.",
+            "none",
+            "about One bad message stops its whole queue.",
+            |c| Some(Statement::About(c.text("text")?)),
+        ),
         statement(
             "zh <text>",
             "The Chinese translation of the preceding `title`, `about`, `question`, `watch`, `note`, `beat`, `ask` (with its answers in the same order), `goal` (without its condition), `hint`, `twist`, `practice`, `event`, `label`, `callout`, `reason`, `control`, `option`, `solved` or `variation`.",
@@ -46,9 +50,13 @@ pub(super) const SETTINGS: Section = Section {
     title: "Run settings",
     intro: "Each setting may appear at most once, except `set`.",
     forms: &[
-        statement("seed <seed>", "The random seed. The same seed always produces the same run.", "1", "seed 7", |c| {
-            Some(Statement::Seed(c.number("seed")?))
-        }),
+        statement(
+            "seed <seed>",
+            "The random seed. The same seed always produces the same run.",
+            "1",
+            "seed 7",
+            |c| Some(Statement::Seed(c.number("seed")?)),
+        ),
         statement(
             "model <model>",
             "The RocketMQ version to simulate: a series such as 4.9, 5.3 or 5.5, an exact version, or `documents` (the documented behaviour: like 5.3, but a failed message blocks only its own message group).",
@@ -63,7 +71,11 @@ pub(super) const SETTINGS: Section = Section {
             "blocking message-group",
             |c| {
                 let by_group = c.has("message-group");
-                Some(Statement::Blocking(if by_group { Blocking::MessageGroup } else { Blocking::Queue }))
+                Some(Statement::Blocking(if by_group {
+                    Blocking::MessageGroup
+                } else {
+                    Blocking::Queue
+                }))
             },
         ),
         statement(
@@ -102,7 +114,13 @@ pub(super) const EXPECTATIONS: Section = Section {
     name: "expectations",
     title: "Expectations",
     intro: "Expectations are checked at the end of the run; the page shows their status during playback. Combine conditions with `and` and `or` (`and` has higher precedence) and negate them with a leading `not`. A rejected statement fails the run unless the rejection is expected.",
-    forms: &[form("expect", "Asserts the condition that follows.", "", "expect A2 dead-lettered before 25s", Make::Sentence)],
+    forms: &[form(
+        "expect",
+        "Asserts the condition that follows.",
+        "",
+        "expect A2 dead-lettered before 25s",
+        Make::Sentence,
+    )],
 };
 
 /// Lesson statements.
@@ -125,9 +143,13 @@ pub(super) const LESSON: Section = Section {
             "source https://github.com/alibaba/rocketmq/issues/23",
             |c| Some(Statement::Source(c.text("text")?)),
         ),
-        statement("watch <text>", "What to watch during playback.", "none", "watch Queue q1 and the retry count of A2.", |c| {
-            Some(Statement::Watch(c.text("text")?))
-        }),
+        statement(
+            "watch <text>",
+            "What to watch during playback.",
+            "none",
+            "watch Queue q1 and the retry count of A2.",
+            |c| Some(Statement::Watch(c.text("text")?)),
+        ),
         statement(
             "beat <time:at> <text>",
             "A lesson step: playback pauses at this time and shows the text.",
@@ -135,9 +157,13 @@ pub(super) const LESSON: Section = Section {
             "beat 3s A2 fails. Its queue is suspended for a second.",
             |c| Some(Statement::LessonStep(c.ms("at")?, c.text("text")?)),
         ),
-        statement("note <text>", "A presenter note for the preceding step, question or goal.", "none", "note Let the audience vote first.", |c| {
-            Some(Statement::Note(c.text("text")?))
-        }),
+        statement(
+            "note <text>",
+            "A presenter note for the preceding step, question or goal.",
+            "none",
+            "note Let the audience vote first.",
+            |c| Some(Statement::Note(c.text("text")?)),
+        ),
         form(
             "ask <time:at> <text>",
             "A quiz question that pauses playback. The question mark is followed by the answers, separated by |, with * after the correct one. A question may end with || instead; a backslash then makes the next character literal.",

@@ -4,10 +4,10 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{FromWhere, GroupSetting};
 use lockstep_sim::protocol::pop::{Backoff, PopSetting, ProducerSetting};
 
-use super::{form, Form, Make, Section};
+use super::{Form, Make, Section, form};
 use crate::syntax::action::Setting;
 use crate::syntax::captures::{Capture, Captures, Value};
-use crate::syntax::keywords::{value_of, SDKS};
+use crate::syntax::keywords::{SDKS, value_of};
 use crate::syntax::span::Spanned;
 
 pub(super) const fn part(
@@ -50,23 +50,103 @@ pub(super) const GROUP: Section = Section {
     title: "Consumer group settings",
     intro: "They can be changed during the run: `at 20s billing max-reconsume-times 3`.",
     forms: &[
-        part("handles in <durations>", "The processing time of one message; a listener call with a batch takes the sum. A range is sampled uniformly.", "0", "handles in 300ms..500ms"),
-        part("max-reconsume-times <limit>", "maxReconsumeTimes: the number of retries before a message is moved to the dead-letter queue. -1 selects the default for the listener type.", "-1: no limit when orderly, 16 when concurrent", "max-reconsume-times 3"),
-        part("suspend (<duration:suspend> | default)", "suspendCurrentQueueTimeMillis: how long a failed ordered message suspends its queue (10ms to 30s).", "1s", "suspend 2s"),
-        part("batch <batch>", "consumeMessageBatchMaxSize: the maximum number of messages per listener call.", "1", "batch 10"),
-        part("threads <threads>", "The thread pool size of consumers started afterwards: consumeThreadMin, or consumptionThreadCount for gRPC.", "20", "threads 4"),
-        part("autocommit (on | off)", "autoCommit of ConsumeOrderlyContext.", "on", "autocommit off"),
-        part("from (first | last | timestamp [<time:since>])", "consumeFromWhere: where a consumer group with no committed offset starts. `timestamp` starts at the first message stored at or after the given time.", "last; timestamp: 30 minutes before the consumer starts", "from first"),
-        part("await-termination (<duration:await> | default)", "awaitTerminationMillisWhenShutdown: how long a graceful shutdown waits for running listeners.", "0", "await-termination 5s"),
-        part("consume-message-orderly (on | off)", "consumeMessageOrderly, a consumer group setting on the broker: POP and gRPC consumers receive messages in order.", "off; on for a consumer group declared as fifo", "consume-message-orderly on"),
-        part("retry-queue-nums <number:retry-queues>", "retryQueueNums: the number of queues in the retry topic. With 0, the broker accepts and discards messages that are sent back.", "1", "retry-queue-nums 0"),
-        part("retry-max-times (<limit:retries> | default)", "retryMaxTimes: the maximum number of retries for gRPC consumers. Here -1 means `default`; use `set retryMaxTimes -1` for the effect of -1 in RocketMQ.", "default: 16", "retry-max-times 3"),
-        part("retry-policy (customized <duration:wait> [<duration:wait>]* | exponential [initial <duration:initial-wait>] [max <duration:max-wait>] [multiplier <factor:multiplier>])", "groupRetryPolicy: how long gRPC consumers wait before the next attempt.", "customized 1s 5s 10s 30s 1m 2m ...; exponential: initial 5s, max 2h, multiplier 2", "retry-policy customized 1s 5s 10s"),
-        part("accelerator (on | off)", "enableFifoConsumeAccelerator for gRPC push consumers started afterwards: different message groups are consumed in parallel.", "off", "accelerator on"),
+        part(
+            "handles in <durations>",
+            "The processing time of one message; a listener call with a batch takes the sum. A range is sampled uniformly.",
+            "0",
+            "handles in 300ms..500ms",
+        ),
+        part(
+            "max-reconsume-times <limit>",
+            "maxReconsumeTimes: the number of retries before a message is moved to the dead-letter queue. -1 selects the default for the listener type.",
+            "-1: no limit when orderly, 16 when concurrent",
+            "max-reconsume-times 3",
+        ),
+        part(
+            "suspend (<duration:suspend> | default)",
+            "suspendCurrentQueueTimeMillis: how long a failed ordered message suspends its queue (10ms to 30s).",
+            "1s",
+            "suspend 2s",
+        ),
+        part(
+            "batch <batch>",
+            "consumeMessageBatchMaxSize: the maximum number of messages per listener call.",
+            "1",
+            "batch 10",
+        ),
+        part(
+            "threads <threads>",
+            "The thread pool size of consumers started afterwards: consumeThreadMin, or consumptionThreadCount for gRPC.",
+            "20",
+            "threads 4",
+        ),
+        part(
+            "autocommit (on | off)",
+            "autoCommit of ConsumeOrderlyContext.",
+            "on",
+            "autocommit off",
+        ),
+        part(
+            "from (first | last | timestamp [<time:since>])",
+            "consumeFromWhere: where a consumer group with no committed offset starts. `timestamp` starts at the first message stored at or after the given time.",
+            "last; timestamp: 30 minutes before the consumer starts",
+            "from first",
+        ),
+        part(
+            "await-termination (<duration:await> | default)",
+            "awaitTerminationMillisWhenShutdown: how long a graceful shutdown waits for running listeners.",
+            "0",
+            "await-termination 5s",
+        ),
+        part(
+            "consume-message-orderly (on | off)",
+            "consumeMessageOrderly, a consumer group setting on the broker: POP and gRPC consumers receive messages in order.",
+            "off; on for a consumer group declared as fifo",
+            "consume-message-orderly on",
+        ),
+        part(
+            "retry-queue-nums <number:retry-queues>",
+            "retryQueueNums: the number of queues in the retry topic. With 0, the broker accepts and discards messages that are sent back.",
+            "1",
+            "retry-queue-nums 0",
+        ),
+        part(
+            "retry-max-times (<limit:retries> | default)",
+            "retryMaxTimes: the maximum number of retries for gRPC consumers. Here -1 means `default`; use `set retryMaxTimes -1` for the effect of -1 in RocketMQ.",
+            "default: 16",
+            "retry-max-times 3",
+        ),
+        part(
+            "retry-policy (customized <duration:wait> [<duration:wait>]* | exponential [initial <duration:initial-wait>] [max <duration:max-wait>] [multiplier <factor:multiplier>])",
+            "groupRetryPolicy: how long gRPC consumers wait before the next attempt.",
+            "customized 1s 5s 10s 30s 1m 2m ...; exponential: initial 5s, max 2h, multiplier 2",
+            "retry-policy customized 1s 5s 10s",
+        ),
+        part(
+            "accelerator (on | off)",
+            "enableFifoConsumeAccelerator for gRPC push consumers started afterwards: different message groups are consumed in parallel.",
+            "off",
+            "accelerator on",
+        ),
         // Each of these is a property, and captures its value under its keyword.
-        part("fails <share:fails>", "The share of listener calls that fail at random, as with `fails`. The seed decides which. A rule that names a message and sets its result takes precedence.", "0%", "fails 5%"),
-        part("max-attempts <attempts:max-attempts>", "Spring Cloud Stream's maxAttempts (3 by default there): the listener of a 4.x consumer repeats a failed call on the same thread after 1s, 2s, 4s, 8s and then every 10s. RocketMQ sees only the last result. Each call counts as an attempt.", "1", "max-attempts 3"),
-        part("delay-level-when-next-consume <next-level:delay-level-when-next-consume>", "delayLevelWhenNextConsume: the delay level of every retry of a concurrent 4.x listener. With 0, the broker starts at level 3 and adds one each time. With -1, a failed message goes straight to the dead-letter queue.", "0", "delay-level-when-next-consume -1"),
+        part(
+            "fails <share:fails>",
+            "The share of listener calls that fail at random, as with `fails`. The seed decides which. A rule that names a message and sets its result takes precedence.",
+            "0%",
+            "fails 5%",
+        ),
+        part(
+            "max-attempts <attempts:max-attempts>",
+            "Spring Cloud Stream's maxAttempts (3 by default there): the listener of a 4.x consumer repeats a failed call on the same thread after 1s, 2s, 4s, 8s and then every 10s. RocketMQ sees only the last result. Each call counts as an attempt.",
+            "1",
+            "max-attempts 3",
+        ),
+        part(
+            "delay-level-when-next-consume <next-level:delay-level-when-next-consume>",
+            "delayLevelWhenNextConsume: the delay level of every retry of a concurrent 4.x listener. With 0, the broker starts at level 3 and adds one each time. With -1, a failed message goes straight to the dead-letter queue.",
+            "0",
+            "delay-level-when-next-consume -1",
+        ),
     ],
 };
 
@@ -82,9 +162,19 @@ pub(super) const PRODUCER: Section = Section {
             "message-group",
             "selects by hash",
         ),
-        part("(sync | async)", "Whether a thread waits for each response before sending the next message.", "sync", "async"),
+        part(
+            "(sync | async)",
+            "Whether a thread waits for each response before sending the next message.",
+            "sync",
+            "async",
+        ),
         part("<senders> (threads | thread)", "The number of sender threads.", "1", "2 threads"),
-        part("through <proxy>", "The proxy that the producer connects to. A producer that does not select by `message-group` uses the proxy's remoting port.", "proxy; no proxy for a producer that does not select by message-group", "through proxy"),
+        part(
+            "through <proxy>",
+            "The proxy that the producer connects to. A producer that does not select by `message-group` uses the proxy's remoting port.",
+            "proxy; no proxy for a producer that does not select by message-group",
+            "through proxy",
+        ),
     ],
 };
 
@@ -93,8 +183,18 @@ pub(super) const SDK: Section = Section {
     title: "gRPC producer settings",
     intro: "They apply to producers that select by `message-group` and can be changed during the run.",
     forms: &[
-        part("sdk <sdk>", "The client SDK, which determines the endpoint for each message group. The proxy selects the queue.", "java", "sdk node"),
-        part("type-check (on | off)", "Whether the SDK validates message types locally when the proxy's settings enable validation.", "on", "type-check off"),
+        part(
+            "sdk <sdk>",
+            "The client SDK, which determines the endpoint for each message group. The proxy selects the queue.",
+            "java",
+            "sdk node",
+        ),
+        part(
+            "type-check (on | off)",
+            "Whether the SDK validates message types locally when the proxy's settings enable validation.",
+            "on",
+            "type-check off",
+        ),
     ],
 };
 

@@ -2,7 +2,7 @@
 
 use lockstep_sim::protocol::property::{Owner, Property, PropertyKind, Values};
 
-use super::{form, Make, Section};
+use super::{Make, Section, form};
 use crate::syntax::action::Action;
 use crate::syntax::captures::{Capture, Captures, Value};
 use crate::syntax::span::{Name, Spanned};

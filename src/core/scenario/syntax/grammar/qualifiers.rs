@@ -1,7 +1,7 @@
 //! Grammar of condition qualifiers: counts, time constraints and event filters.
 
-use super::options::part;
 use super::Section;
+use super::options::part;
 
 pub(super) const TIMES: Section = Section {
     name: "times",
@@ -20,9 +20,24 @@ pub(super) const WHEN: Section = Section {
     title: "Time constraints",
     intro: "`before` and `after` test the first occurrence. If a count is given, they instead limit which occurrences are counted. `at` and `between` match any occurrence.",
     forms: &[
-        part("before (<time:before> | <label:before-label> <event:before-event>)", "Strictly before a time, or before the first occurrence of a message event.", "any time", "before 25s"),
-        part("after (<time:after> | <label:after-label> <event:after-event>)", "Strictly after a time, or after the first occurrence of a message event.", "any time", "after A2 dead-lettered"),
-        part("between <time:from> and <time:until>", "Within this time range, inclusive.", "any time", "between 60s and 62s"),
+        part(
+            "before (<time:before> | <label:before-label> <event:before-event>)",
+            "Strictly before a time, or before the first occurrence of a message event.",
+            "any time",
+            "before 25s",
+        ),
+        part(
+            "after (<time:after> | <label:after-label> <event:after-event>)",
+            "Strictly after a time, or after the first occurrence of a message event.",
+            "any time",
+            "after A2 dead-lettered",
+        ),
+        part(
+            "between <time:from> and <time:until>",
+            "Within this time range, inclusive.",
+            "any time",
+            "between 60s and 62s",
+        ),
         part("at <time:at>", "At exactly this time.", "any time", "at 61s"),
     ],
 };

@@ -3,7 +3,7 @@
 use lockstep_sim::protocol::fact::StopKind;
 
 use super::options::part;
-use super::{form, Make, Section};
+use super::{Make, Section, form};
 use crate::syntax::action::{Action, Restart};
 use crate::syntax::captures::Captures;
 

@@ -5,7 +5,7 @@ use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::fact::Decision;
 
 use super::options::part;
-use super::{form, Make, Section};
+use super::{Make, Section, form};
 use crate::syntax::action::{Action, MessageOptions, RequestPart, SendOptions};
 use crate::syntax::captures::{Capture, Captures, Value};
 
@@ -20,7 +20,13 @@ pub(super) const SENDS: Section = Section {
             "Submits these messages to a producer thread in the given order. The letter names a series; A1, A2 and so on are its messages in their intended processing order.",
             "",
             "at 3s p1 sends A1 B1 A2 every 200ms",
-            Make::Action(|c| Some(Action::Send { producer: c.name("producer")?, labels: c.labels("labels")?, options: send_options(c) })),
+            Make::Action(|c| {
+                Some(Action::Send {
+                    producer: c.name("producer")?,
+                    labels: c.labels("labels")?,
+                    options: send_options(c),
+                })
+            }),
         ),
         form(
             "<producer> sends <labels> {message} [and <labels> {message}]* in one request {send}",
@@ -141,11 +147,31 @@ pub(super) const LOAD: Section = Section {
             "without message-group",
             "over 500 groups",
         ),
-        part("without message-group", "Sends the messages without a message group.", "no message group", "without message-group"),
-        part("with the same keys", "Continues the message groups of the producer's previous load, if that has finished and has as many groups on the same topic.", "new message groups", "with the same keys"),
+        part(
+            "without message-group",
+            "Sends the messages without a message group.",
+            "no message group",
+            "without message-group",
+        ),
+        part(
+            "with the same keys",
+            "Continues the message groups of the producer's previous load, if that has finished and has as many groups on the same topic.",
+            "new message groups",
+            "with the same keys",
+        ),
         part("<rate> a second", "The send rate in messages per second.", "100", "200 a second"),
-        part("zipf <exponent:zipf>", "Hot keys: the share of the k-th message group is proportional to k^-exponent.", "0 (uniform)", "zipf 1.3"),
-        part("skew <decimal:skew>", "A milder preference for the first message groups: the first k of n groups together get the share (k/n)^(1/(1+skew)). The later of `zipf` and `skew` applies.", "0 (uniform)", "skew 1.2"),
+        part(
+            "zipf <exponent:zipf>",
+            "Hot keys: the share of the k-th message group is proportional to k^-exponent.",
+            "0 (uniform)",
+            "zipf 1.3",
+        ),
+        part(
+            "skew <decimal:skew>",
+            "A milder preference for the first message groups: the first k of n groups together get the share (k/n)^(1/(1+skew)). The later of `zipf` and `skew` applies.",
+            "0 (uniform)",
+            "skew 1.2",
+        ),
         part("to <topic>", "The target topic.", "the producer's topic", "to orders"),
     ],
 };

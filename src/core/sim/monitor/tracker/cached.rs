@@ -1,8 +1,8 @@
 //! Tracking of messages cached by consumers. A message removed from the store counts as lost only
 //! when the consumer that caches it drops it, or for as long as it lacks the lock to process it.
 
-use super::state::queue_of;
 use super::GuaranteeMonitor;
+use super::state::queue_of;
 use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use crate::monitor::guarantee::Guarantee;
 use crate::protocol::fact::{FactRecord, FilterSide};

@@ -1,7 +1,7 @@
 //! Tracking of deliveries and completions per consumer group.
 
 use super::listener_results::limit;
-use super::state::{entry, Progress, Seen};
+use super::state::{Progress, Seen, entry};
 use super::{Block, Breach, GuaranteeMonitor};
 use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use crate::monitor::guarantee::Guarantee;

@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 use cached::CacheOnly;
 pub use findings::{Block, Breach, Duplicates, MAX_BREACHES};
 use kinds::Kinds;
-use state::{entry, queue_of, GroupProgress, Progress, Queue, Seen, Series, Stored, Track};
+use state::{GroupProgress, Progress, Queue, Seen, Series, Stored, Track, entry, queue_of};
 pub use view::MonitorView;
 
 use super::guarantee::Guarantee;

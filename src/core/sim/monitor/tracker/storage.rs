@@ -1,7 +1,7 @@
 //! Tracking of stored, lost and deleted messages, and of each group's start offset.
 
-use super::state::{entry, queue_of, Progress, Series, Stored};
 use super::GuaranteeMonitor;
+use super::state::{Progress, Series, Stored, entry, queue_of};
 use crate::base::ids::{GroupId, MessageQueue, MsgId};
 use crate::monitor::guarantee::Guarantee;
 use crate::protocol::fact::{Fact, FactRecord, StoredKind};

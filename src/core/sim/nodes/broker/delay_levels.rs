@@ -11,7 +11,7 @@ use crate::base::ids::{MessageQueue, Ms, RecordId};
 use crate::protocol::event::{BrokerTimer, Event};
 use crate::protocol::fact::{Fact, StoredKind};
 use crate::protocol::message::Record;
-use crate::rules::delay::{failed_put_wait_ms, level_to_queue, DelayTable, TaskGrid};
+use crate::rules::delay::{DelayTable, TaskGrid, failed_put_wait_ms, level_to_queue};
 use crate::runtime::names::SCHEDULE_TOPIC;
 use crate::runtime::shared::Shared;
 

@@ -22,22 +22,22 @@ mod transaction_op_log;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-pub(crate) use delay_levels::level_queue;
 pub use delay_levels::DelayService;
+pub(crate) use delay_levels::level_queue;
 pub use locks::{LockAnswer, LockTable, QueueLock};
 pub use members::{Member, Members};
 pub use pull::{HeldPull, Pull};
 pub use read::{GetStatus, Read};
-pub use store::{ConsumeQueue, Segment, Store, RECORD_OVERHEAD_BYTES};
+pub use store::{ConsumeQueue, RECORD_OVERHEAD_BYTES, Segment, Store};
 pub use subscriptions::TableEntry;
 pub use transaction::Half;
 
+use crate::base::MAP_ENTRY_BYTES;
 use crate::base::derived::Derived;
 use crate::base::ids::{
     BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, RecordId, TopicId,
 };
 use crate::base::time::next_tick;
-use crate::base::MAP_ENTRY_BYTES;
 use crate::protocol::event::{BrokerTimer, Event, Packet};
 use crate::protocol::fact::{BrokerStop, Disk, Fact, Loss, RequestKind};
 use crate::rules::delay::DelayTable;

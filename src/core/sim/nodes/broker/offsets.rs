@@ -1,14 +1,14 @@
 //! Consumer offsets at the broker (`ConsumerOffsetManager`): commit, query, persistence and reset.
 
-use super::read::memory_bytes;
 use super::Broker;
+use super::read::memory_bytes;
 use crate::base::ids::{GroupId, MessageQueue, Ms};
 use crate::base::time::next_tick;
 use crate::model::{Model, Version};
 use crate::protocol::command::{Refusal, ResetTarget};
 use crate::protocol::event::{BrokerTimer, Event};
 use crate::protocol::fact::{Fact, ResetHow};
-use crate::rules::offset_search::{offset_by_time, TimeSearch};
+use crate::rules::offset_search::{TimeSearch, offset_by_time};
 use crate::runtime::shared::Shared;
 
 /// RocketMQ's response codes of a reset.

@@ -3,8 +3,8 @@
 //!
 //! The cleaner runs every 10 s; only a run that will delete something is scheduled.
 
-use super::transaction::is_op;
 use super::Broker;
+use super::transaction::is_op;
 use crate::base::ids::{MessageQueue, Ms, RecordId};
 use crate::base::time::next_tick;
 use crate::model::Model;

@@ -9,7 +9,7 @@ use crate::protocol::fact::{Fact, RequestKind, StoredKind};
 use crate::protocol::message::Record;
 use crate::rules::delay::{DelayTable, Timing};
 use crate::rules::retry::{
-    dead_letter_level, retry_topic_landing, send_back, Landing, RetrySend, SendBack,
+    Landing, RetrySend, SendBack, dead_letter_level, retry_topic_landing, send_back,
 };
 use crate::runtime::shared::Shared;
 

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use super::transaction_check::CheckScan;
 use super::Broker;
+use super::transaction_check::CheckScan;
 use crate::base::ids::{BrokerId, MessageQueue, Ms, MsgId, Party, RecordId};
 use crate::protocol::fact::{Decision, Fact, StoredKind};
 use crate::protocol::message::Record;

@@ -1,8 +1,8 @@
 //! The periodic scan of undecided half messages, which checks them with their producers
 //! (`TransactionalMessageServiceImpl.check`).
 
-use super::transaction::{half_queue, op_queue, Half};
 use super::Broker;
+use super::transaction::{Half, half_queue, op_queue};
 use crate::base::ids::Ms;
 use crate::model::Version;
 use crate::protocol::event::{BrokerTimer, Event, Packet};

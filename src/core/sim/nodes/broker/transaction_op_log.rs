@@ -3,7 +3,7 @@
 //! (`TransactionalOpBatchService`). A half message counts as undecided until its op message is
 //! written, and buffered ones are lost with the process.
 
-use super::transaction::{half_queue, op_queue, Half};
+use super::transaction::{Half, half_queue, op_queue};
 use super::{Broker, RECORD_OVERHEAD_BYTES};
 use crate::base::ids::Ms;
 use crate::base::time::next_tick;

@@ -11,8 +11,8 @@ use crate::protocol::event::{Packet, ProducerTimer, Refused, Rpc};
 use crate::protocol::fact::{Fact, SendFailure, TypeCheck};
 use crate::protocol::pop::PopFact;
 use crate::protocol::pop_packet::{GrpcCode, PopPacket, SendRefusal};
-use crate::rules::message_type::{accepted_types, TopicType};
-use crate::runtime::shared::{type_of, Shared};
+use crate::rules::message_type::{TopicType, accepted_types};
+use crate::runtime::shared::{Shared, type_of};
 
 /// An SDK's cached type of a topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::base::rng::Stream;
 use crate::protocol::command::Load;
-use crate::protocol::distribution::{zipf_weights, Distribution};
+use crate::protocol::distribution::{Distribution, zipf_weights};
 use crate::runtime::shared::Shared;
 
 /// Returns the cumulative shares of a Zipf load's groups; empty for any other load.

@@ -9,10 +9,10 @@ mod transaction;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use grpc::failure_of;
 pub(crate) use grpc::KnownType;
+use grpc::failure_of;
 use load::pick_group;
-pub use route::{selected_index, PublishInfo};
+pub use route::{PublishInfo, selected_index};
 pub use transaction::Transaction;
 
 use crate::base::derived::Derived;
@@ -545,14 +545,13 @@ impl Producer {
             return false;
         }
         sending.attempt += 1;
-        if !keyed
-            && let Some(queue) = self.choose_again(sending.thread, sending.queue) {
-                let id = match self.mode {
-                    SendMode::Sync => queue.id,
-                    SendMode::Async => sending.queue.id,
-                };
-                sending.queue = MessageQueue { id, ..queue };
-            }
+        if !keyed && let Some(queue) = self.choose_again(sending.thread, sending.queue) {
+            let id = match self.mode {
+                SendMode::Sync => queue.id,
+                SendMode::Async => sending.queue.id,
+            };
+            sending.queue = MessageQueue { id, ..queue };
+        }
         true
     }
 }

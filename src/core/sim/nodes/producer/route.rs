@@ -10,7 +10,7 @@ use crate::protocol::command::Selector;
 use crate::protocol::fact::{Fact, SendFailure};
 use crate::rules::delay::TaskGrid;
 use crate::rules::routing::{
-    abs_hash, consistent_hash, modulo, select_by_hash, selected, RoundRobin,
+    RoundRobin, abs_hash, consistent_hash, modulo, select_by_hash, selected,
 };
 use crate::runtime::name_server::Route;
 use crate::runtime::names::MessageGroup;
@@ -53,9 +53,10 @@ impl PublishInfo {
             queues[next as usize]
         };
         if let Some(avoid) = avoid
-            && let Some(other) = (0..count).map(|_| step()).find(|q| q.broker != avoid) {
-                return Some(other);
-            }
+            && let Some(other) = (0..count).map(|_| step()).find(|q| q.broker != avoid)
+        {
+            return Some(other);
+        }
         Some(step())
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{validate, Proxy, Relay, RelayKind};
+use super::{Proxy, Relay, RelayKind, validate};
 use crate::base::ids::{ClientId, GroupId, Ms, Party};
 use crate::protocol::event::{Packet, Rpc};
 use crate::protocol::fact::{Fact, RequestKind};
@@ -69,9 +69,10 @@ impl Proxy {
             return refuse(self, shared, code);
         }
         if let Act::Change(ms) = act
-            && let Err(code) = validate::check_change_invisible(&shared.model, ms) {
-                return refuse(self, shared, code);
-            }
+            && let Err(code) = validate::check_change_invisible(&shared.model, ms)
+        {
+            return refuse(self, shared, code);
+        }
         // An empty handle cannot be read (`ReceiptHandle.decode`).
         let Some(handle) = handle else {
             return refuse(self, shared, GrpcCode::InternalServerError);

@@ -16,14 +16,14 @@ use std::rc::Rc;
 
 pub use cache::{Cached, Caches, GroupConfig, Route};
 pub use clients::Registered;
-pub use receive::{filter, Filtered};
+pub use receive::{Filtered, filter};
 use relay::{Relay, RelayKind};
 pub use renew::{TrackKey, Tracked};
 use transaction::HalfLocation;
 
+use crate::base::MAP_ENTRY_BYTES;
 use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProxyId, TopicId};
 use crate::base::token_table::TokenTable;
-use crate::base::MAP_ENTRY_BYTES;
 use crate::protocol::event::{Event, Packet};
 use crate::protocol::fact::RequestKind;
 use crate::protocol::pop_packet::{Assignment, ConsumerSettings, GrpcCode, PopPacket};

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use super::{validate, Proxy, Relay, RelayKind};
+use super::{Proxy, Relay, RelayKind, validate};
 use crate::base::ids::{ClientId, Party};
 use crate::model::Version;
 use crate::protocol::event::Packet;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::renew::TrackKey;
 use super::Proxy;
+use super::renew::TrackKey;
 use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
 use crate::base::token_table::HasToken;
 use crate::protocol::event::{Packet, Rpc};

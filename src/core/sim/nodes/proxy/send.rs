@@ -2,7 +2,7 @@
 //! (`SendMessageActivity`, `ProducerProcessor`).
 
 use super::cache::next_turn;
-use super::{validate, Proxy, Relay, RelayKind};
+use super::{Proxy, Relay, RelayKind, validate};
 use crate::base::ids::{BrokerId, MessageQueue, MsgId, Party, TopicId};
 use crate::protocol::event::{Packet, Refused, Rpc};
 use crate::protocol::fact::{Fact, RequestKind};
@@ -10,7 +10,7 @@ use crate::protocol::pop_packet::{GrpcCode, PopPacket, SendRefusal};
 use crate::rules::delay::batch_refuses;
 use crate::rules::routing::consistent_hash;
 use crate::runtime::names::TopicUse;
-use crate::runtime::shared::{type_of, Shared};
+use crate::runtime::shared::{Shared, type_of};
 
 impl Proxy {
     pub(super) fn on_submit(&mut self, shared: &mut Shared, from: Party, packet: PopPacket) {

@@ -24,7 +24,9 @@ pub const TYPE_CONFLICT_REMOTING_CODE: i32 = 13;
 /// RocketMQ's text of a type conflict. Source: proxy `DefaultTopicMessageTypeValidator`.
 pub fn type_conflict_text(expected: Option<TopicType>, actual: TopicType) -> String {
     let (expected, actual) = (type_name(expected), type_name(Some(actual)));
-    format!("TopicMessageType validate failed, the expected type is {expected}, but actual type is {actual}")
+    format!(
+        "TopicMessageType validate failed, the expected type is {expected}, but actual type is {actual}"
+    )
 }
 
 /// Whether a topic takes a message's type; None stands for a topic that the proxy does not know.
@@ -107,7 +109,7 @@ pub(crate) fn renew_extension_ms(model: &Model, times: u32) -> Ms {
 mod tests {
     use super::*;
     use crate::model::Version;
-    use crate::rules::message_type::{message_type, Properties};
+    use crate::rules::message_type::{Properties, message_type};
 
     #[test]
     fn the_first_property_decides() {

@@ -8,9 +8,9 @@ use crate::protocol::fact::{Fact, FactRecord};
 use crate::protocol::participants::participants;
 use crate::world::World;
 
-use super::tracker::Settings;
 use super::Moment;
-use crate::processed::feed::{reader_of, retry_group, Feed, Source};
+use super::tracker::Settings;
+use crate::processed::feed::{Feed, Source, reader_of, retry_group};
 use crate::processed::reader::{Reader, ReaderId};
 use crate::processed::subscriptions::matches;
 

@@ -13,7 +13,7 @@ use crate::nodes::consumer::status::Status;
 use crate::world::World;
 
 use super::reader::Reader;
-use super::{broadcast_consumer, Processed};
+use super::{Processed, broadcast_consumer};
 pub(super) use dispatch::Dispatcher;
 use state::{QueueState, Step};
 pub(super) use tracker::Moment;

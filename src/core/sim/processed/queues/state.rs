@@ -5,7 +5,7 @@ use std::ops::Bound;
 
 use crate::base::ids::{ClientId, Ms, MsgId};
 
-use super::{Moment, QueueStall, StallKind, MIN_STALL_MS};
+use super::{MIN_STALL_MS, Moment, QueueStall, StallKind};
 
 /// The time after which a popped message that no consumer has received is an obstacle.
 const RESPONSE_MS: Ms = 1_000;

@@ -319,9 +319,5 @@ fn is_grpc(world: &World, client: ClientId) -> bool {
 }
 
 fn is_ordered(world: &World, group: Settings, client: ClientId) -> bool {
-    if is_grpc(world, client) {
-        group.is_fifo
-    } else {
-        group.listener == ListenerKind::Orderly
-    }
+    if is_grpc(world, client) { group.is_fifo } else { group.listener == ListenerKind::Orderly }
 }

@@ -4,7 +4,7 @@
 mod timer;
 
 pub(crate) use timer::proxy_accepts_delivery_time;
-pub use timer::{timer_delivery_ms, timer_slot_ms, Timing, ILLEGAL_DELIVERY_TIME, MESSAGE_ILLEGAL};
+pub use timer::{ILLEGAL_DELIVERY_TIME, MESSAGE_ILLEGAL, Timing, timer_delivery_ms, timer_slot_ms};
 
 use crate::base::ids::Ms;
 use crate::model::Model;
@@ -105,11 +105,7 @@ impl DelayTable {
     /// level's delay (the clock moved back, or the table was shortened). Source:
     /// `ScheduleMessageService.correctDeliverTimestamp`.
     pub(crate) fn corrected_due(&self, due_ms: Ms, now_ms: Ms, level: i32) -> Ms {
-        if due_ms > self.deliver_timestamp(level, now_ms) {
-            now_ms
-        } else {
-            due_ms
-        }
+        if due_ms > self.deliver_timestamp(level, now_ms) { now_ms } else { due_ms }
     }
 
     /// Maps an interval to a delay level as the proxy does: the first strictly longer level, else
@@ -186,11 +182,7 @@ impl TaskGrid {
 /// to 4.9.2, `DELAY_FOR_A_PERIOD`. Source: `ScheduleMessageService.executeOnTimeup`.
 pub(crate) fn failed_put_wait_ms(model: &Model) -> Ms {
     const DELAY_FOR_A_PERIOD_MS: Ms = 10_000;
-    if model.delay_countdown != 0 {
-        DELAY_FOR_A_PERIOD_MS
-    } else {
-        model.delay_for_a_while_ms
-    }
+    if model.delay_countdown != 0 { DELAY_FOR_A_PERIOD_MS } else { model.delay_for_a_while_ms }
 }
 
 /// Returns the client's error for a batch that contains a message with this delay level; `None` if

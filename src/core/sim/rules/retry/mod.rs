@@ -7,9 +7,9 @@ mod send_back;
 pub use policy::{
     CustomizedRetryPolicy, ExponentialRetryPolicy, GroupRetryPolicy, PolicyKind, RetryPolicy,
 };
-pub(crate) use send_back::dead_letter_level;
 pub(crate) use send_back::RetrySend;
-pub use send_back::{limit_makes_dead_letters, Landing, SendBack};
+pub(crate) use send_back::dead_letter_level;
+pub use send_back::{Landing, SendBack, limit_makes_dead_letters};
 pub(crate) use send_back::{orderly_header, retry_topic_landing, send_back};
 
 use crate::base::ids::Ms;

@@ -72,11 +72,7 @@ pub(crate) fn dead_letter_level(broker: Version, request: SendBack, own_level: i
 /// the retry topic: `reconsume_times`, plus one since 5.1.1. Source:
 /// `ConsumeMessageOrderlyService.sendMessageBack`.
 pub(crate) fn orderly_header(client: Version, reconsume_times: i32) -> i32 {
-    if client >= Version(5, 1, 1) {
-        reconsume_times.saturating_add(1)
-    } else {
-        reconsume_times
-    }
+    if client >= Version(5, 1, 1) { reconsume_times.saturating_add(1) } else { reconsume_times }
 }
 
 /// A normal send to `%RETRY%<group>`: its header fields and the relevant broker state.

@@ -10,10 +10,10 @@ mod sdk;
 
 use std::hash::Hasher;
 
-pub use grpc_route::{grpc_route, Permission, RouteEntry};
-pub use resize::{moved, Moved};
+pub use grpc_route::{Permission, RouteEntry, grpc_route};
+pub use resize::{Moved, moved};
 pub use round_robin::RoundRobin;
-pub use sdk::{node_hash, sip_floor_mod, Sdk};
+pub use sdk::{Sdk, node_hash, sip_floor_mod};
 
 /// First half of the key of Guava's parameterless `sipHash24()`.
 pub const GUAVA_SIP_K0: u64 = 0x0706_0504_0302_0100;

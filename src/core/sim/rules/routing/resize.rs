@@ -40,7 +40,7 @@ pub fn moved<S: AsRef<str>>(
 
 #[cfg(test)]
 mod tests {
-    use super::super::{abs_hash, java_hash, proxy_queue, Sdk};
+    use super::super::{Sdk, abs_hash, java_hash, proxy_queue};
     use super::*;
 
     fn orders() -> impl Iterator<Item = String> {

@@ -1,7 +1,7 @@
 //! The candidate queue that each gRPC SDK picks for a message group. In the open-source stack the
 //! choice only decides which endpoint receives the call; the proxy maps the group again.
 
-use super::{sip_hash24, GUAVA_SIP_K0, GUAVA_SIP_K1};
+use super::{GUAVA_SIP_K0, GUAVA_SIP_K1, sip_hash24};
 
 /// The SDKs, by how they map a message group to a candidate queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -16,8 +16,8 @@ use link::Link;
 use loss::PendingLoss;
 use sends::HeldSend;
 
-use super::commands::{unknown, Applied};
 use super::World;
+use super::commands::{Applied, unknown};
 use crate::base::ids::{BrokerId, MessageQueue, Ms, Party};
 use crate::nodes::broker::Broker;
 use crate::protocol::command::Refusal;

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::fact::{Fact, RequestKind, StopKind};
 use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopCommand, PopFact, PopSetting, SimpleMode};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
-use super::fixture::{command, group, handle, Fixture, GROUP, TOPIC};
+use super::fixture::{Fixture, GROUP, TOPIC, command, group, handle};
 
 fn start(at_ms: Ms, name: &str, kind: GrpcKind) -> (Ms, Command) {
     let (name, group) = (name.to_owned(), GROUP.to_owned());

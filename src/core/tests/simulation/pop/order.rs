@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{AttemptId, GroupId};
 use lockstep_sim::model::{Blocking, Model, Version};
 use lockstep_sim::protocol::pop::{AckResult, PopCommand, PopFact, PopSetting};
 
-use super::fixture::{command, group, Fixture};
+use super::fixture::{Fixture, command, group};
 
 fn two_queues() -> Vec<(i64, lockstep_sim::protocol::command::Command)> {
     let mut more = Fixture::messages(0, 0, &[("a", 1), ("a", 2)]);

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::pop_packet::GrpcCode;
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::rules::routing::Sdk;
 
-use super::fixture::{command, Fixture, TOPIC};
+use super::fixture::{Fixture, TOPIC, command};
 
 fn producer() -> (i64, Command) {
     let create = Command::CreateProducer {

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::command::{
 use lockstep_sim::protocol::fact::{Fact, FilterSide, PullRefusal};
 use lockstep_sim::rules::message_type::TopicType;
 
-use super::play::{subscription, Play};
+use super::play::{Play, subscription};
 
 const NEW: Version = Version(5, 3, 3);
 

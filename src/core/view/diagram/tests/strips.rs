@@ -1,6 +1,6 @@
 //! Tests that strips report the same state as full rows.
 
-use super::{diagram, POISON};
+use super::{POISON, diagram};
 use crate::diagram::StallCause;
 
 #[test]

@@ -9,7 +9,7 @@ use super::{queue, shelf};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::strongest;
 use crate::diagram::layout::{
-    ruler, Align, Area as _, Context, Detail, Metrics, Picture, Shape, Style,
+    Align, Area as _, Context, Detail, Metrics, Picture, Shape, Style, ruler,
 };
 use crate::diagram::look::LEAST_MARKED_H;
 use crate::diagram::scene::{Host, Shelf};
@@ -252,11 +252,7 @@ fn shelves<'a>(context: &Context<'a>) -> Vec<Line<'a>> {
 }
 
 fn legend_height(context: &Context<'_>, metrics: Metrics) -> f64 {
-    if context.cue.is_lesson || metrics.is_vertical {
-        0.0
-    } else {
-        metrics.title()
-    }
+    if context.cue.is_lesson || metrics.is_vertical { 0.0 } else { metrics.title() }
 }
 
 /// Draws the legend, or in a lesson the table of delay levels if it fits.

@@ -9,7 +9,7 @@ use crate::diagram::layout::text::halves;
 use crate::diagram::layout::{
     Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
 };
-use crate::diagram::scene::{Consumer, Link, Sign, Status, Task, Tone, TROUBLED};
+use crate::diagram::scene::{Consumer, Link, Sign, Status, TROUBLED, Task, Tone};
 
 /// The part of a card that its name and status take.
 const NAME_FRACTION: f64 = 0.44;

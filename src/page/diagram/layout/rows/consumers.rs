@@ -7,7 +7,7 @@ use super::headings;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::strongest;
 use crate::diagram::layout::{Align, Area as _, Context, Metrics, Picture, Style};
-use crate::diagram::scene::{Sign, Task, TROUBLED};
+use crate::diagram::scene::{Sign, TROUBLED, Task};
 
 /// Most tasks of a stacked consumer, until the user opens the others.
 const MAX_TASKS: usize = 8;

@@ -80,11 +80,7 @@ fn anchor_topics(picture: &mut Picture, tabs: &[Tab], mut line: Rect) {
 fn switch_width(context: &Context<'_>, metrics: Metrics) -> f64 {
     let has_switch =
         context.cue.playground.as_ref().is_some_and(|playground| playground.has_listener);
-    if has_switch && !metrics.is_vertical {
-        SWITCH_EM * metrics.px
-    } else {
-        0.0
-    }
+    if has_switch && !metrics.is_vertical { SWITCH_EM * metrics.px } else { 0.0 }
 }
 
 /// Whether the tabs of the consumer groups fit above the consumers.

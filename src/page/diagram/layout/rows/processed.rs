@@ -4,8 +4,8 @@ use super::sizes::SECTION_GAP;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::strongest;
 use crate::diagram::layout::panel::verdict;
-use crate::diagram::layout::{strip, Align, Anchor, Area as _, Context, Metrics, Picture, Style};
-use crate::diagram::scene::{row_limit, Status, Tone, Words};
+use crate::diagram::layout::{Align, Anchor, Area as _, Context, Metrics, Picture, Style, strip};
+use crate::diagram::scene::{Status, Tone, Words, row_limit};
 
 /// Width of the title and the verdict where they are beside the tokens.
 const TEXT_EM: f64 = 7.6;

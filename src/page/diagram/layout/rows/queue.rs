@@ -4,7 +4,7 @@ use lockstep_sim::world::subject::Subject;
 
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
-    strip, Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Style,
+    Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Style, strip,
 };
 use crate::diagram::scene::{Lock, QueueRow, Reader, Status, Tone, Words};
 

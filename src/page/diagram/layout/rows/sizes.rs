@@ -75,11 +75,7 @@ impl Metrics {
 
     /// Space between two rows.
     pub(super) fn row_gap(&self) -> f64 {
-        if self.detail == Detail::Strips {
-            2.0
-        } else {
-            6.0
-        }
+        if self.detail == Detail::Strips { 2.0 } else { 6.0 }
     }
 
     /// Least height of a card with two lines of text.

@@ -6,7 +6,7 @@ use lockstep_view::actions::ActionTarget;
 
 use super::sizes::Columns;
 use crate::diagram::geometry::{Point, Rect};
-use crate::diagram::layout::wire::{class, HEAD};
+use crate::diagram::layout::wire::{HEAD, class};
 use crate::diagram::layout::{Anchor, Context, Picture, Shape};
 use crate::diagram::scene::{Host, Link, Producer};
 use crate::diagram::svg::Path;

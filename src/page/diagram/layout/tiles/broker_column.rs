@@ -7,9 +7,9 @@ use super::plan::Need;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{choose, strongest};
 use crate::diagram::layout::{
-    ruler, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
+    Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style, ruler,
 };
-use crate::diagram::scene::{QueueRow, Shelf, ShelfKind, IN_USE, UNUSED};
+use crate::diagram::scene::{IN_USE, QueueRow, Shelf, ShelfKind, UNUSED};
 
 /// More queues than this that stay empty do not make the tokens smaller. A lesson counts them instead.
 const MAX_UNUSED: usize = 2;
@@ -148,11 +148,7 @@ struct Contents {
 }
 
 fn queue_height(metrics: Metrics, queue: &QueueRow, below_tokens: f64) -> f64 {
-    if queue.is_used() {
-        metrics.strip_height() + below_tokens
-    } else {
-        metrics.slim_height()
-    }
+    if queue.is_used() { metrics.strip_height() + below_tokens } else { metrics.slim_height() }
 }
 
 impl Contents {

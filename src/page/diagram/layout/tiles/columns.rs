@@ -4,7 +4,7 @@ use super::plan::Sizes;
 use super::{broker_column, headings, hosts};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::metrics::USUAL_TOKEN;
-use crate::diagram::layout::{ruler, Area as _, Context, Metrics, Style};
+use crate::diagram::layout::{Area as _, Context, Metrics, Style, ruler};
 use crate::diagram::outline::OPEN_ROOM;
 
 /// The tokens of a queue and of a row that larger tokens must leave visible, and the most that get room.

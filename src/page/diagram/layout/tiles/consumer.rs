@@ -7,8 +7,8 @@ use lockstep_view::actions::ActionTarget;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::host::BUTTON_EM;
 use crate::diagram::layout::{
-    offsets, strip, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot,
-    Spacing, Style,
+    Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Spacing, Style,
+    offsets, strip,
 };
 use crate::diagram::scene::{Cache, Consumer, Status, Task, Tone, Words};
 use crate::state::message::MessageState;

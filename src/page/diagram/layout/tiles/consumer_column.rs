@@ -8,7 +8,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use super::consumer_form::{CacheRows, Form, Tile};
 use super::plan::Need;
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::boxes::{align, choose, Aligned};
+use crate::diagram::layout::boxes::{Aligned, align, choose};
 use crate::diagram::layout::{Area as _, Context, Metrics};
 use crate::diagram::scene::{Consumer, QueueRow};
 

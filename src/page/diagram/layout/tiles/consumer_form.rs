@@ -52,11 +52,7 @@ pub(super) struct Tile<'a> {
 impl Metrics {
     /// Returns the space between two lines of slots. Those of queues have a rule between them.
     pub(super) fn between_slots(&self, has_rule: bool) -> f64 {
-        if has_rule {
-            self.gap() + 8.0
-        } else {
-            self.gap()
-        }
+        if has_rule { self.gap() + 8.0 } else { self.gap() }
     }
 }
 

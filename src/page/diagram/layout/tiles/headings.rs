@@ -51,11 +51,7 @@ pub(super) fn area_below(context: &Context<'_>, metrics: Metrics) -> Rect {
 
 /// Returns the height of the tabs that choose a consumer group, above its consumers and its rows.
 pub(super) fn tabs_height(context: &Context<'_>, metrics: Metrics) -> f64 {
-    if context.scene.group_tabs.is_empty() {
-        0.0
-    } else {
-        metrics.control() + GAP
-    }
+    if context.scene.group_tabs.is_empty() { 0.0 } else { metrics.control() + GAP }
 }
 
 pub(super) fn switch_height(context: &Context<'_>, metrics: Metrics) -> f64 {

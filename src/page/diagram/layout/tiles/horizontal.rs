@@ -10,7 +10,7 @@ use super::plan::{Need, Plan};
 use super::processed::MAX_ROW_LINES;
 use super::{consumer_column, headings, hosts};
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::boxes::{choose, stack, Area as _};
+use crate::diagram::layout::boxes::{Area as _, choose, stack};
 use crate::diagram::layout::metrics::USUAL_TOKEN;
 use crate::diagram::layout::picture::{Anchor, Picture, Shape};
 use crate::diagram::layout::{Context, Metrics};

@@ -4,7 +4,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 
 use super::consumer_form::Tile;
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::boxes::{align, Aligned};
+use crate::diagram::layout::boxes::{Aligned, align};
 use crate::diagram::layout::{Align, Anchor, Area as _, Context, Picture, Spacing};
 use crate::diagram::scene::{Lock, QueueRow, Reader, Status, Tone};
 

@@ -3,7 +3,7 @@
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::panel::{verdict, verdict_sign_width};
 use crate::diagram::layout::{
-    strip, width, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
+    Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style, strip, width,
 };
 use crate::diagram::scene::{Earlier, Row, Tone};
 use crate::i18n::live::LiveText;
@@ -29,11 +29,7 @@ impl Metrics {
 
     /// Height of a line of small tokens.
     pub(crate) fn small_strip(&self) -> f64 {
-        if self.is_vertical {
-            PHONE_STRIP_H
-        } else {
-            self.cached_token().1 + SMALL_GAP
-        }
+        if self.is_vertical { PHONE_STRIP_H } else { self.cached_token().1 + SMALL_GAP }
     }
 }
 

@@ -6,7 +6,7 @@ use super::plan::Need;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::strip::Cell;
 use crate::diagram::layout::{
-    offsets, strip, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Spacing, Style,
+    Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Spacing, Style, offsets, strip,
 };
 use crate::diagram::scene::{Chip, Flag, QueueRow, Reader, Status, Tone, Words};
 use crate::state::message::MessageState;

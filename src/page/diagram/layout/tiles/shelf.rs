@@ -3,7 +3,7 @@
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::panel::ringed;
 use crate::diagram::layout::{
-    width, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
+    Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style, width,
 };
 use crate::diagram::scene::{Shelf, ShelfKind, Status, Tone};
 

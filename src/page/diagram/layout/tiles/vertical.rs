@@ -8,12 +8,12 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use self::heights::Heights;
 use super::hosts;
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::boxes::{strongest, Area as _};
+use crate::diagram::layout::boxes::{Area as _, strongest};
 use crate::diagram::layout::picture::{Align, Anchor, Picture, Shape, Style};
-use crate::diagram::layout::{ruler, Context, Metrics};
+use crate::diagram::layout::{Context, Metrics, ruler};
 use crate::diagram::processed_text::ProcessedText;
 use crate::diagram::scene::{
-    Consumer, QueueRow, Rank, Row, Scene, Shelf, ShelfKind, Words, IN_USE, TROUBLED,
+    Consumer, IN_USE, QueueRow, Rank, Row, Scene, Shelf, ShelfKind, TROUBLED, Words,
 };
 
 const COLUMNS: usize = 2;
@@ -129,9 +129,11 @@ fn processed(context: &Context<'_>, picture: &mut Picture, heights: &Heights, ar
 
     // The rows of two consumer groups go below their consumers.
     if let [first, second, third, _] = shown[..]
-        && rows[first].group == rows[second].group && rows[second].group != rows[third].group {
-            shown.swap(1, 2);
-        }
+        && rows[first].group == rows[second].group
+        && rows[second].group != rows[third].group
+    {
+        shown.swap(1, 2);
+    }
 
     let heading = area.take_top(picture.metrics.line());
     let hidden =

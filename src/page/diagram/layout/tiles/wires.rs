@@ -3,10 +3,10 @@
 use lockstep_sim::base::ids::{ClientId, MessageQueue, ProducerId};
 
 use crate::diagram::geometry::{Point, Rect};
+use crate::diagram::layout::Context;
 use crate::diagram::layout::boxes::Area as _;
 use crate::diagram::layout::picture::{Align, Anchor, Item, Picture, Shape, Style};
-use crate::diagram::layout::wire::{class, span, HEAD};
-use crate::diagram::layout::Context;
+use crate::diagram::layout::wire::{HEAD, class, span};
 use crate::diagram::scene::{Consumer, Link, QueueRow, Reader, Shelf, ShelfKind, Task};
 use crate::diagram::svg::Path;
 
@@ -74,11 +74,7 @@ impl Wires<'_> {
     }
 
     fn entry(&self, rect: Rect) -> Point {
-        if self.is_vertical() {
-            (rect.centre().0, rect.y)
-        } else {
-            (rect.x, rect.middle())
-        }
+        if self.is_vertical() { (rect.centre().0, rect.y) } else { (rect.x, rect.middle()) }
     }
 
     /// Draws a curve in the direction of the flow.
@@ -154,11 +150,7 @@ impl Wires<'_> {
         };
         let end_of = |id, usual| {
             let is_cut = scene.producers.iter().any(|p| p.id == id && !p.unreachable.is_empty());
-            if is_cut {
-                End::Cut
-            } else {
-                usual
-            }
+            if is_cut { End::Cut } else { usual }
         };
         for route in &scene.routes {
             let anchor = Anchor::Route(route.series.clone(), route.queue);

@@ -5,7 +5,7 @@ use std::mem::{discriminant, take};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::world::subject::Subject;
 
-use super::{contains, cross, distance, shifted, Node, Track, OVERHANG, TOLERANCE};
+use super::{Node, OVERHANG, TOLERANCE, Track, contains, cross, distance, shifted};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{Area as _, Item, Shape};
 
@@ -64,11 +64,7 @@ pub(super) fn tracks(old: &[Item], new: &[Item], nodes: &[Node]) -> Vec<Track> {
 
     layers.order_by_key(|(depth, _)| *depth);
     let tracks = layers.into_iter().map(|(_, track)| track).collect();
-    if has_any_moved {
-        with_covered_texts_fading(tracks)
-    } else {
-        tracks
-    }
+    if has_any_moved { with_covered_texts_fading(tracks) } else { tracks }
 }
 
 impl Pairing<'_> {

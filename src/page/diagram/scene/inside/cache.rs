@@ -7,7 +7,7 @@ use lockstep_sim::protocol::pop_packet::Act;
 use lockstep_view::diagram::DiagramView;
 use lockstep_view::itinerary::Station;
 
-use super::{quiet, remark, waiting, Excerpt, Timer};
+use super::{Excerpt, Timer, quiet, remark, waiting};
 use crate::diagram::scene::consumers::MIN_COUNTDOWN_MS;
 use crate::diagram::scene::{Chip, Consumer, QueueRow, Source, Status, Tone};
 use crate::state::message::MessageState;
@@ -195,9 +195,10 @@ fn pull_status(
 ) -> Status {
     let text = source.inside_text();
     if let Some(Hindrance::Reset { .. }) = process.hindrance(queue)
-        && let Some(offset) = source.past.reset_offset(process.group, queue) {
-            return waiting(text.resumes_at(offset));
-        }
+        && let Some(offset) = source.past.reset_offset(process.group, queue)
+    {
+        return waiting(text.resumes_at(offset));
+    }
 
     let count = text.cached(count);
     let (reason, short) = match process.pull_pause(queue) {

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, RecordId};
 use lockstep_sim::protocol::message::Record;
-use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC, SCHEDULE_TOPIC, WHEEL_TOPIC};
+use lockstep_sim::runtime::names::{HALF_TOPIC, SCHEDULE_TOPIC, TopicUse, WHEEL_TOPIC};
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::itinerary::{Leg, Station};
 
@@ -109,11 +109,7 @@ fn is_decision(record: &Record) -> bool {
 }
 
 pub(super) fn instant(at_ms: Ms) -> String {
-    if (0..SHORT_RUN_MS).contains(&at_ms) {
-        span(at_ms)
-    } else {
-        clock(at_ms)
-    }
+    if (0..SHORT_RUN_MS).contains(&at_ms) { span(at_ms) } else { clock(at_ms) }
 }
 
 impl<'a> Reader<'a> {

@@ -3,9 +3,9 @@
 use lockstep_sim::base::ids::{ClientId, ProxyId};
 use lockstep_view::diagram::DiagramView;
 
-use super::{waiting, Cache, Excerpt};
+use super::{Cache, Excerpt, waiting};
 use crate::diagram::scene::{
-    Chip, Consumer, QueueRow, Scene, Source, Status, Tone, TROUBLED, UNUSED,
+    Chip, Consumer, QueueRow, Scene, Source, Status, TROUBLED, Tone, UNUSED,
 };
 use crate::state::system::{ConsumerState, Renewal, ThreadPool};
 

@@ -2,11 +2,11 @@
 
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, Party, RecordId, TopicId};
 use lockstep_sim::rules::delay::queue_to_level;
-use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC, SCHEDULE_TOPIC, WHEEL_TOPIC};
+use lockstep_sim::runtime::names::{HALF_TOPIC, SCHEDULE_TOPIC, TopicUse, WHEEL_TOPIC};
 
-use super::commit_log::{instant, Reader};
-use super::{quiet, waiting, Excerpt};
-use crate::diagram::scene::{Chip, ShelfKind, Status, Tone, Words, IN_USE, UNUSED};
+use super::commit_log::{Reader, instant};
+use super::{Excerpt, quiet, waiting};
+use crate::diagram::scene::{Chip, IN_USE, ShelfKind, Status, Tone, UNUSED, Words};
 use crate::i18n::span;
 use crate::state::system::LockHolder;
 

@@ -12,7 +12,7 @@ mod remark;
 mod text;
 
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, Party};
-use lockstep_sim::runtime::names::{TopicUse, HALF_TOPIC};
+use lockstep_sim::runtime::names::{HALF_TOPIC, TopicUse};
 use lockstep_view::diagram::DiagramView;
 use lockstep_view::itinerary::Station;
 

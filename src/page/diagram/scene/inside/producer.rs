@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_view::itinerary::Station;
 
-use super::{quiet, waiting, Excerpt, Timer};
+use super::{Excerpt, Timer, quiet, waiting};
 use crate::diagram::scene::{Chip, SendState, Source, Status, Tone, Words};
 use crate::diagram::text::{duration, type_name};
 use crate::state::activity::SendRecord;

@@ -8,14 +8,14 @@ use fastrand::Rng;
 use lockstep_sim::world::World;
 
 use super::clearance::crossed_texts;
-use super::generated::{system, END_MS};
+use super::generated::{END_MS, system};
 use super::geometry::faults;
 use super::playground::covering_controls;
-use super::{assert_texts, one_queue, texts, Fixture, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
+use super::{Fixture, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS, assert_texts, one_queue, texts};
 use crate::diagram::layout::{Anchor, Picture};
 use crate::diagram::scene::{Cue, Scene};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::{stops, Stop};
+use crate::state::lesson::stops::{Stop, stops};
 
 const SYSTEMS: u64 = 60;
 

@@ -5,9 +5,9 @@ use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{BrokerId, ClientId, Party};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::actions::ActionTarget;
-use lockstep_view::itinerary::{waves_until_processed, Leg, Station};
+use lockstep_view::itinerary::{Leg, Station, waves_until_processed};
 
-use super::{opened, Fixture, VIEWPORTS};
+use super::{Fixture, VIEWPORTS, opened};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{Anchor, Picture};
 use crate::i18n::Locale;

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::Ms;
 
 use super::Fixture;
 use crate::state::playground::{Clients, Question};
-use views::{Views, MIN_STALL_MS};
+use views::{MIN_STALL_MS, Views};
 
 const SEEDS: u64 = 200;
 

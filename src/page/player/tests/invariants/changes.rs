@@ -8,7 +8,7 @@ use super::Shot;
 use crate::diagram::layout::{Anchor, Area as _};
 use crate::diagram::motion::{Cause, Drawing};
 use crate::diagram::scene::{QueueRow, Row};
-use crate::state::message::{is_failure, MessageState};
+use crate::state::message::{MessageState, is_failure};
 use crate::state::motion::{Decision, Kind, Request};
 use crate::state::system::SystemState;
 

@@ -18,7 +18,7 @@ use super::live::{Live, QUESTION_MOTIONS};
 use super::scenes::all_scenes;
 use crate::diagram::layout::Viewport;
 use crate::diagram::motion::{Animation, Drawing, Sprite};
-use crate::diagram::tests::generated::{system, END_MS};
+use crate::diagram::tests::generated::{END_MS, system};
 use crate::diagram::tests::{Fixture, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
 use crate::state::lesson::stops::stops;
 use crate::state::motion::{Motion, Passage};

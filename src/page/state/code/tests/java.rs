@@ -3,7 +3,7 @@
 use lockstep_i18n::code::{Call, Omission};
 use lockstep_sim::base::ids::MsgId;
 
-use super::{code_of, finished, first_clients, lines, Code, Part, STARTER};
+use super::{Code, Part, STARTER, code_of, finished, first_clients, lines};
 
 const SIMPLE: &str =
     "topic t FIFO 1 queue\ngroup g reads t fifo\nproducer p\nconsumer c in g simple in a loop\n";

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use super::{all_code, built_in, finished, named, Part, ODD_NAME};
+use super::{ODD_NAME, Part, all_code, built_in, finished, named};
 use crate::i18n::Locale;
 use crate::state::comments;
 

@@ -7,8 +7,8 @@ mod record;
 use std::collections::BTreeSet;
 use std::process::Command as Shell;
 
-use lockstep_i18n::code::{Call, Omission};
 use lockstep_i18n::Locale;
+use lockstep_i18n::code::{Call, Omission};
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::{GroupId, ProducerId};
 use lockstep_sim::base::listener::ListenerKind;
@@ -16,7 +16,7 @@ use lockstep_sim::protocol::command::{Command, Selector};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::session::Session;
 
-use super::{calls, Clients, Code, Marker, Part};
+use super::{Clients, Code, Marker, Part, calls};
 use crate::state::playground::tests::play_randomly;
 use crate::state::playground::{Clients as ClientType, Question, STARTER};
 
@@ -196,10 +196,14 @@ fn a_failed_call_is_marked_until_its_retry_or_its_dead_letter() {
 
 #[test]
 fn a_listener_that_throws_has_no_catch() {
-    assert!(lines(&format!("{STARTER}at 3s A1 fails once\nat 3s p1 sends A1\n"), Part::Consumer)
-        .contains("catch"));
-    assert!(!lines(&format!("{STARTER}at 3s A1 throws once\nat 3s p1 sends A1\n"), Part::Consumer)
-        .contains("catch"));
+    assert!(
+        lines(&format!("{STARTER}at 3s A1 fails once\nat 3s p1 sends A1\n"), Part::Consumer)
+            .contains("catch")
+    );
+    assert!(
+        !lines(&format!("{STARTER}at 3s A1 throws once\nat 3s p1 sends A1\n"), Part::Consumer)
+            .contains("catch")
+    );
 }
 
 #[test]
@@ -263,7 +267,9 @@ fn the_shown_producer_is_the_one_that_sent_last() {
 
 /// A run whose topic and group have a name that the scenario language would not accept.
 fn named(name: &str, consumer: &str) -> Session {
-    let source = format!("topic t FIFO 1 queue\ngroup g reads t fifo\nproducer p to t selects by hash\nconsumer c in g {consumer}\n");
+    let source = format!(
+        "topic t FIFO 1 queue\ngroup g reads t fifo\nproducer p to t selects by hash\nconsumer c in g {consumer}\n"
+    );
     let program = load(&source).unwrap();
 
     let mut journal = program.journal();

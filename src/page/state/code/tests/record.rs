@@ -7,7 +7,7 @@ use std::path::Path;
 
 use lockstep_sim::model::Version;
 
-use super::{all_code, built_in, finished, Code, Part};
+use super::{Code, Part, all_code, built_in, finished};
 
 const RECORD: &str = "tests/data/real_broker/advice/checked-code.txt";
 const LIST: &str = "target/real-broker/code.txt";

@@ -5,10 +5,10 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use lockstep_scenario::{load, Ask, Program};
+use lockstep_scenario::{Ask, Program, load};
 use lockstep_sim::base::hash::StableHasher;
 
-use crate::state::lesson::catalogue::{titled, LESSONS};
+use crate::state::lesson::catalogue::{LESSONS, titled};
 
 /// One line per released version of a lesson: `id|step times|questions|hints per goal|English
 /// title`. Lines are only ever appended.

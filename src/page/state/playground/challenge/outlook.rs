@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{achieved, evaluate, Condition, Evidence, Setup, SetupEdit, State};
+use lockstep_scenario::{Condition, Evidence, Setup, SetupEdit, State, achieved, evaluate};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 
-use super::identity::changed_settings;
 use super::Allowed;
+use super::identity::changed_settings;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::luck::{GoalCheck, Standing};
-use crate::state::playground::{setting_control, setting_values, Present};
+use crate::state::playground::{Present, setting_control, setting_values};
 
 /// An attempt is followed for this long after its last command, unless it needs more events.
 const HORIZON_MS: Ms = 300_000;

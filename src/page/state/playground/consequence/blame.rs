@@ -8,9 +8,9 @@ use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, GrantKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
-use super::{waits, Claim, Consequence};
-use crate::state::playground::why::cause::MAX_REQUESTED_EVENTS;
+use super::{Claim, Consequence, waits};
 use crate::state::playground::Observed;
+use crate::state::playground::why::cause::MAX_REQUESTED_EVENTS;
 
 const MIN_HOLD_UP_MS: Ms = 5_000;
 /// A run with at most this many events is measured for every report.

@@ -11,9 +11,9 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StoredKind};
 
 use super::blame::Recurrences;
-use super::{problems, waits, Claim, Consequence};
+use super::{Claim, Consequence, problems, waits};
 use crate::state::playground::controls::Change;
-use crate::state::playground::{board, outcomes, Counters, Observed};
+use crate::state::playground::{Counters, Observed, board, outcomes};
 
 /// The two runs, and the change between them.
 pub(in crate::state::playground) struct Comparison<'a> {

@@ -4,8 +4,8 @@ use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::protocol::fact::Fact;
 
-use super::{comparison, waits, Claim, Consequence};
-use crate::state::playground::{outcomes, Observed};
+use super::{Claim, Consequence, comparison, waits};
+use crate::state::playground::{Observed, outcomes};
 
 /// Returns the most important problem. Of several alike, it is the first since the last of
 /// `changes_ms` that any of them follows, so that continuing harm keeps one example. The

@@ -6,8 +6,8 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::processed::Processed;
 use lockstep_sim::session::Session;
 
-use crate::state::playground::actions::without;
 use crate::state::playground::Observed;
+use crate::state::playground::actions::without;
 
 /// The number of events between two readings of the clock.
 const EVENTS_PER_BATCH: usize = 128;

@@ -9,8 +9,8 @@ use lockstep_sim::base::listener::ListenerKind;
 
 use super::Consequence;
 use crate::state::message::is_failure;
-use crate::state::playground::controls::is_slow;
 use crate::state::playground::Observed;
+use crate::state::playground::controls::is_slow;
 
 /// Returns the states of the newest unfinished messages, except those that `baseline` shares.
 pub(super) fn unfinished(

@@ -103,11 +103,7 @@ impl Figure {
         let before = format(self.before, self.is_ongoing[0]);
         let after = format(self.after, self.is_ongoing[1]);
 
-        if before == after {
-            text.still(&after)
-        } else {
-            format!("{before} → {after}")
-        }
+        if before == after { text.still(&after) } else { format!("{before} → {after}") }
     }
 }
 

@@ -113,10 +113,10 @@ impl Writer<'_> {
                 key: SetupKey::MaxReconsumeTimes | SetupKey::RetryMaxTimes, ..
             } => return Some(words.limit_unused()),
             Change::Setting { key: SetupKey::Idempotent, .. } => {
-                return Some(words.idempotence_unused())
+                return Some(words.idempotence_unused());
             }
             Change::Setting { key: SetupKey::Listener, .. } => {
-                return Some(words.listener_unused())
+                return Some(words.listener_unused());
             }
             _ => return None,
         };

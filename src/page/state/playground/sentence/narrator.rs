@@ -11,11 +11,11 @@ use crate::i18n::clock;
 use crate::state::playground::consequence::blame::Recurrences;
 use crate::state::playground::consequence::comparison::Comparison;
 use crate::state::playground::consequence::replay::Replay;
-use crate::state::playground::consequence::{blame, problems, Claim, Consequence};
+use crate::state::playground::consequence::{Claim, Consequence, blame, problems};
 use crate::state::playground::controls::Change;
 use crate::state::playground::why::{self, cause};
-use crate::state::playground::{action_name, Concern, ControlText, Counters, GoalState};
-use crate::state::playground::{outcomes, skip, Observed, Present, Report, Why, STARTER_READY_MS};
+use crate::state::playground::{Concern, ControlText, Counters, GoalState, action_name};
+use crate::state::playground::{Observed, Present, Report, STARTER_READY_MS, Why, outcomes, skip};
 
 /// The most actions that are tested for one problem, and the most events of their replays together.
 const MAX_SUSPECTS: usize = 8;

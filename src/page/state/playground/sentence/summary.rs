@@ -10,8 +10,8 @@ use lockstep_sim::protocol::fact::{Fact, StoredKind};
 use super::Writer;
 use crate::i18n::span;
 use crate::state::message::is_failure;
-use crate::state::playground::consequence::{Claim, MAX_MESSAGES};
 use crate::state::playground::Counters;
+use crate::state::playground::consequence::{Claim, MAX_MESSAGES};
 
 /// A message that took less than this from its send to its outcome is not mentioned.
 const MIN_LATENCY_MS: Ms = 10_000;

@@ -3,8 +3,8 @@
 use lockstep_sim::base::ids::GroupId;
 
 use super::super::{Addition, Behaviour, Challenge, Clients, Observed, Outlook, Present, Question};
-use super::questions::{asked, WATCHED_MS};
 use super::Page;
+use super::questions::{WATCHED_MS, asked};
 
 #[test]
 fn why_explains_the_duplicate_and_not_the_stall_with_the_same_cause() {

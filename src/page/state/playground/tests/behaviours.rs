@@ -1,6 +1,6 @@
 //! Each behaviour that Lockstep teaches, brought about in the shop with the playground's controls alone.
 
-use lockstep_analysis::diagnose::{diagnose, Cause};
+use lockstep_analysis::diagnose::{Cause, diagnose};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::SetupKey;
 use lockstep_sim::base::ids::ProducerId;

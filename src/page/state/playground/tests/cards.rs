@@ -1,11 +1,11 @@
 //! Uses of the cards that fail unless the card offers the control, and checks of the run so far.
 
-use lockstep_scenario::{evaluate, load, print_command, Evidence, Setup, SetupKey, State};
+use lockstep_scenario::{Evidence, Setup, SetupKey, State, evaluate, load, print_command};
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, Party};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
-use super::super::{setting_values, Addition, Card, Clients, Control, SendStyle};
+use super::super::{Addition, Card, Clients, Control, SendStyle, setting_values};
 use super::Page;
 
 impl Page {

@@ -1,14 +1,14 @@
 //! The built-in challenges: their solutions, and attempts that must not count.
 
 use lockstep_scenario::{
-    format, missing_translations, parse, warnings, PlaygroundControl, SetupItem, SetupKey,
+    PlaygroundControl, SetupItem, SetupKey, format, missing_translations, parse, warnings,
 };
 use lockstep_sim::base::ids::{BrokerId, Ms};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::{available_actions, ActionTarget};
+use lockstep_view::actions::{ActionTarget, available_actions};
 
-use super::super::{setting_control, Behaviour, Challenge, Control, GoalState, Outlook};
+use super::super::{Behaviour, Challenge, Control, GoalState, Outlook, setting_control};
 use super::Page;
 use Step::{
     AddConsumer, Crash, Delayed, Queues, RemoveConsumer, Restart, Rewind, Selector, Send, Set,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_analysis::explain::{reason, Bound, Reason, Run};
+use lockstep_analysis::explain::{Bound, Reason, Run, reason};
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::nodes::consumer::status::Status;
@@ -246,7 +246,7 @@ pub(super) fn differs(claim: &Claim, session: &Session, replay: &Session) -> boo
                             same(*before).filter(|msg| other.is_stored(*msg) && !is_gone(*msg))?;
                     }
                     Mark::Repeated | Mark::Deduplicated => {
-                        return Some(other.successes_of_label(entry.msg) >= calls)
+                        return Some(other.successes_of_label(entry.msg) >= calls);
                     }
                     Mark::Missing => {
                         return Some(
@@ -254,7 +254,7 @@ pub(super) fn differs(claim: &Claim, session: &Session, replay: &Session) -> boo
                                 state(entry.msg),
                                 Reason::Lost { .. } | Reason::Deleted | Reason::Passed { .. }
                             ) && other.successes(entry.msg).is_empty(),
-                        )
+                        );
                     }
                     _ => {}
                 }
@@ -281,7 +281,7 @@ pub(super) fn differs(claim: &Claim, session: &Session, replay: &Session) -> boo
             }
             Consequence::TakenOver { .. } => {}
             Consequence::Stalled { messages, reason } => {
-                return Some(state(same(messages[0])?) == *reason)
+                return Some(state(same(messages[0])?) == *reason);
             }
             _ => return Some(replay.violations().len() >= session.violations().len()),
         }

@@ -1,6 +1,6 @@
 //! The switch between the 4.x and the 5.x clients, and the remedies for refused sends.
 
-use lockstep_scenario::{parse_label, Setup, SetupKey};
+use lockstep_scenario::{Setup, SetupKey, parse_label};
 use lockstep_sim::base::listener::ListenerKind;
 
 use super::super::{Behaviour, Clients, Control, Conversion, Difference};

@@ -1,9 +1,9 @@
 //! The send buttons, the traffic's capacity, Add and the cards.
 
-use lockstep_scenario::{print_command, SetupKey};
+use lockstep_scenario::{SetupKey, print_command};
 use lockstep_sim::base::ids::ProducerId;
 
-use super::super::{setting_values, Addition, Control, SendStyle};
+use super::super::{Addition, Control, SendStyle, setting_values};
 use super::Page;
 
 fn buttons(page: &mut Page) -> Vec<String> {

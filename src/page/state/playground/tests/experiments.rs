@@ -1,6 +1,6 @@
 //! The experiment at the end of each core lesson has the outcome that its answer states.
 
-use lockstep_scenario::{load, SetupKey};
+use lockstep_scenario::{SetupKey, load};
 use lockstep_sim::protocol::fact::Fact;
 
 use super::super::{Behaviour, Control};

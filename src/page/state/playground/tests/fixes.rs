@@ -1,9 +1,9 @@
 //! "Fix it".
 
-use super::super::fix::{find, Figure, Fix, FixText};
+use super::super::fix::{Figure, Fix, FixText, find};
 use super::super::{Behaviour, Clients, Concern, Control, Question, STARTER};
-use super::questions::{asked, WATCHED_MS};
-use super::{play_randomly, run_until, Page};
+use super::questions::{WATCHED_MS, asked};
+use super::{Page, play_randomly, run_until};
 
 const SEEDED_RUNS: usize = 100;
 

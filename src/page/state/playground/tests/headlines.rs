@@ -1,8 +1,8 @@
 //! What stands below the diagram, and what "Why?" adds.
 
 use super::super::{Behaviour, Clients, Control, Headline, Question, STARTER};
-use super::questions::asked;
 use super::Page;
+use super::questions::asked;
 use crate::i18n::Locale;
 
 fn fit(texts: [&str; 3]) -> Headline {

@@ -21,11 +21,11 @@ mod revisions;
 mod saved;
 mod shop;
 
-use lockstep_scenario::{load, SetupItem, SetupKey};
+use lockstep_scenario::{SetupItem, SetupKey, load};
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::session::Session;
 
-use super::{Behaviour, Control, Why, STARTER, STARTER_READY_MS};
+use super::{Behaviour, Control, STARTER, STARTER_READY_MS, Why};
 use crate::fixtures::Page;
 pub(crate) use random::play_randomly;
 

@@ -4,7 +4,7 @@ use lockstep_scenario::{Setup, SetupItem, SetupKey};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 
-use super::super::{setting_values, Behaviour, Clients, Control, Question};
+use super::super::{Behaviour, Clients, Control, Question, setting_values};
 use super::Page;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::message::MessageState;
@@ -337,8 +337,7 @@ fn a_skip_that_ends_at_a_release_says_so_during_a_stall() {
 
 #[test]
 fn later_traffic_in_another_queue_does_not_hide_a_failing_message() {
-    let source =
-        "topic t 2 queues\ngroup g reads t orderly, handles in 10ms\nproducer p1 selects by hash\n\
+    let source = "topic t 2 queues\ngroup g reads t orderly, handles in 10ms\nproducer p1 selects by hash\n\
                   consumer c1 in g\nat 1s A1 throws always\nat 3s p1 sends A1\n\
                   at 5s p1 sends B1..B200 every 50ms\nrun until 5m\n";
     let report = Page::new(source, 30_000).report();

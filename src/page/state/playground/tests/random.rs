@@ -4,15 +4,15 @@ use std::collections::BTreeSet;
 
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::summary::Summary;
-use lockstep_scenario::{load, SetupItem, SetupKey};
+use lockstep_scenario::{SetupItem, SetupKey, load};
 use lockstep_sim::base::ids::{BrokerId, ClientId, Ms, MsgId, ProducerId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::{available_actions, ActionTarget};
+use lockstep_view::actions::{ActionTarget, available_actions};
 
 use super::super::{Addition, Behaviour, Challenge, Clients, Control, SendStyle};
-use super::{claims, run_until, Page};
+use super::{Page, claims, run_until};
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::LESSONS;
 

@@ -5,8 +5,8 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 
 use super::super::{Behaviour, Clients, Concern, Control, Question, STARTER};
-use super::questions::asked;
 use super::Page;
+use super::questions::asked;
 
 fn after(id: &str, wait_ms: Ms) -> Page {
     let mut page = asked(Question::with_id(id).unwrap(), Clients::Remoting);

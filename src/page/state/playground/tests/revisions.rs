@@ -1,8 +1,8 @@
 //! Edits of the actions on the timeline.
 
-use super::super::{replacements, Behaviour, Clients, Control, Question, Revision};
-use super::questions::asked;
+use super::super::{Behaviour, Clients, Control, Question, Revision, replacements};
 use super::Page;
+use super::questions::asked;
 
 fn revise_last(page: &mut Page, revision: Revision) {
     let action = page.report().marks.pop().unwrap();

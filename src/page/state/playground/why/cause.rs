@@ -3,9 +3,9 @@
 use lockstep_analysis::diagnose::{Diagnosis, Finding};
 use lockstep_sim::base::ids::Ms;
 
-use crate::state::playground::consequence::replay::Replay;
-use crate::state::playground::consequence::Claim;
 use crate::state::playground::Observed;
+use crate::state::playground::consequence::Claim;
+use crate::state::playground::consequence::replay::Replay;
 
 /// The most events that are diagnosed for the sentence, which holds up a frame.
 pub(crate) const MAX_PROMPT_EVENTS: u32 = 10_000;

@@ -1,6 +1,6 @@
 //! Stores a finished lesson in the user's tracks.
 
-use lockstep_scenario::{load, Text};
+use lockstep_scenario::{Text, load};
 
 use crate::state::storage::title_of;
 use crate::state::teaching::store;

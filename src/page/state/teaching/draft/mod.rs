@@ -7,14 +7,14 @@ mod read;
 mod tests;
 mod write;
 
-use lockstep_scenario::{load, Text};
+use lockstep_scenario::{Text, load};
 use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
-use crate::state::playground::{is_shop, moved_step_ms, Proposal};
-use crate::state::storage::{self, title_of, Area, File, Kind};
+use crate::state::playground::{Proposal, is_shop, moved_step_ms};
+use crate::state::storage::{self, Area, File, Kind, title_of};
 pub(crate) use keep::FinishedLesson;
 pub(crate) use names::Name;
 pub(crate) use write::{DraftError, Problem};

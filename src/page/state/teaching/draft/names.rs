@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Draft, Prose};
-use crate::i18n::{close_gaps, Locale};
+use crate::i18n::{Locale, close_gaps};
 use crate::state::teaching::paragraphs::Paragraph;
 
 const LABEL: &str = "label";
@@ -44,11 +44,7 @@ impl Name {
     }
 
     pub(crate) fn max_chars(&self) -> usize {
-        if self.is_event() {
-            MAX_EVENT_CHARS
-        } else {
-            MAX_LABEL_CHARS
-        }
+        if self.is_event() { MAX_EVENT_CHARS } else { MAX_LABEL_CHARS }
     }
 }
 

@@ -1,15 +1,15 @@
 //! Separates the title, the steps and their questions from the rest of a source.
 
-use lockstep_scenario::{load, normalize, Ask, Program, Text};
+use lockstep_scenario::{Ask, Program, Text, load, normalize};
 
 use super::names::take_names;
 use super::{Answer, Draft, Prose, Quiz, Step};
-use crate::i18n::panel::new_scenario;
 use crate::i18n::Locale;
+use crate::i18n::panel::new_scenario;
 use crate::state::lesson::catalogue::titled;
-use crate::state::lesson::scenario::{is_told, Scenario};
+use crate::state::lesson::scenario::{Scenario, is_told};
 use crate::state::playground::is_shop;
-use crate::state::teaching::paragraphs::{paragraphs, Paragraph};
+use crate::state::teaching::paragraphs::{Paragraph, paragraphs};
 
 /// Removes the paragraphs of a step or question, and returns those with one of `keywords`.
 fn take(paragraphs: &mut Vec<Paragraph>, owner: u32, keywords: &[&str]) -> String {

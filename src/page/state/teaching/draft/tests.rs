@@ -1,11 +1,11 @@
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
-use lockstep_scenario::{load, Lang, Program};
+use lockstep_scenario::{Lang, Program, load};
 
 use super::*;
 use crate::i18n::panel::new_scenario;
 use crate::state::lesson::scenario::FIRST_TEXT;
-use crate::state::playground::{propose_steps, Clients, OutcomeText, Question, STARTER};
+use crate::state::playground::{Clients, OutcomeText, Question, STARTER, propose_steps};
 use crate::state::storage::in_memory;
 use crate::state::teaching::store;
 use crate::state::teaching::track::Content;

@@ -1,8 +1,8 @@
 //! Each piece of the summary's advice repairs a scenario that breaks without it.
 
-use lockstep_i18n::expectations::happened;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{check, load, play, unexpected_refusals, Evidence, State};
+use lockstep_i18n::expectations::happened;
+use lockstep_scenario::{Evidence, State, check, load, play, unexpected_refusals};
 
 use super::CONDITIONS;
 

@@ -4,7 +4,7 @@
 
 use super::tests::program;
 use super::*;
-use crate::state::teaching::slides::{notes, slides_with, SlideKind};
+use crate::state::teaching::slides::{SlideKind, notes, slides_with};
 
 const TALKS: [&str; 2] = ["20-minute-talk", "90-minute-workshop"];
 const HANDS_ON: &str = "90-minute-hands-on";

@@ -5,7 +5,7 @@
 
 use lockstep_sim::base::hash::StableHasher;
 
-use super::{built_in, Track, WORKSHOP};
+use super::{Track, WORKSHOP, built_in};
 use crate::i18n::Locale;
 use crate::state::teaching::format::FormatError;
 use crate::state::teaching::text::FileText;

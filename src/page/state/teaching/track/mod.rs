@@ -15,17 +15,17 @@ mod text_slide_tests;
 
 use std::rc::Rc;
 
-use lockstep_scenario::{solution, Diagnostic, Text};
+use lockstep_scenario::{Diagnostic, Text, solution};
 use lockstep_sim::base::hash::StableHasher;
 
-pub(crate) use self::text_slide::{is_address, TextSlide};
+pub(crate) use self::text_slide::{TextSlide, is_address};
 use super::format::split_lines;
 use super::slides::Ending;
+use crate::i18n::Locale;
 use crate::i18n::live::ChallengeText;
 use crate::i18n::tracks::TrackText;
-use crate::i18n::Locale;
 use crate::state::lesson::catalogue::LessonPosition;
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::scenario::{Scenario, lang};
 use crate::state::playground::Challenge;
 
 /// Longest planned time of one item, in minutes.

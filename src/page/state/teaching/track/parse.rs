@@ -1,15 +1,15 @@
 //! Parser of track files. `docs/teaching-files.md` describes the format.
 
-use lockstep_scenario::{parse_time, Text};
+use lockstep_scenario::{Text, parse_time};
 
 use super::{
-    is_address, Content, Item, Note, NoteTarget, TextSlide, Track, CHALLENGES_VERSION, MAX_MINUTES,
+    CHALLENGES_VERSION, Content, Item, MAX_MINUTES, Note, NoteTarget, TextSlide, Track, is_address,
 };
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::playground::Challenge;
 use crate::state::teaching::format::{
-    canonical, find_lesson, first_word, header, lines, read, split_comment, split_word,
-    whole_number, ErrorKind, FormatError, Line,
+    ErrorKind, FormatError, Line, canonical, find_lesson, first_word, header, lines, read,
+    split_comment, split_word, whole_number,
 };
 use crate::state::teaching::slides::Ending;
 

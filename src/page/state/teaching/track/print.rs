@@ -2,7 +2,7 @@
 
 use lockstep_scenario::Text;
 
-use super::{built_in, Content, Item, NoteTarget, Track, CHALLENGES_VERSION, SLIDES_VERSION};
+use super::{CHALLENGES_VERSION, Content, Item, NoteTarget, SLIDES_VERSION, Track, built_in};
 use crate::state::teaching::format::VERSION;
 use crate::state::teaching::slides::Ending;
 

@@ -10,7 +10,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::{Against, Msg};
 use crate::ui::dialog::{use_cancel, use_dialog};
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 
 /// Properties of [`CompareMenu`].
 #[derive(Clone, Debug, PartialEq, Properties)]

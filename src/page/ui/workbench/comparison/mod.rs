@@ -10,9 +10,9 @@ pub(crate) use menu::CompareMenu;
 pub(crate) use view::ComparisonView;
 use yew::prelude::*;
 
+use crate::i18n::Locale;
 use crate::i18n::compare::CompareText;
 use crate::i18n::panel::PanelText;
-use crate::i18n::Locale;
 use crate::state::comparison::ComparisonFrame;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;

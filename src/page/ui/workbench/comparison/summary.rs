@@ -17,7 +17,7 @@ use crate::platform::media::is_phone;
 use crate::platform::viewport;
 use crate::state::msg::{Msg, Tab};
 use crate::state::playground::fix::FixText;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::results::WholeRun;
 
 /// The comparison summary.

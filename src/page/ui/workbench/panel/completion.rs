@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{completions, Completion};
+use lockstep_scenario::{Completion, completions};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDocument, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::i18n::reference::translate;
 use crate::i18n::Locale;
+use crate::i18n::reference::translate;
 use crate::state::job::text::ToolsText;
 use crate::ui::prose::prose;
 

@@ -4,8 +4,8 @@ use lockstep_scenario::{Diagnostic, InputError};
 use yew::prelude::*;
 
 use crate::i18n::panel::EditorText;
-use crate::i18n::{diagnostics, input, Locale};
-use crate::ui::icon::{sized, Icon};
+use crate::i18n::{Locale, diagnostics, input};
+use crate::ui::icon::{Icon, sized};
 
 /// Callbacks for the card's buttons. The argument is the index of the diagnostic.
 pub(crate) struct DiagnosticCallbacks {

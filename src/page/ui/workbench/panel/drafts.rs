@@ -2,7 +2,7 @@
 //! that it survives a reload and switching scenarios. A copy among the recent scenarios outlives
 //! the tab.
 
-use crate::state::lesson::draft_keys::{self, key, DRAFT, OPEN};
+use crate::state::lesson::draft_keys::{self, DRAFT, OPEN, key};
 use crate::state::recent::{self, Status};
 use crate::state::storage::{self, Area};
 

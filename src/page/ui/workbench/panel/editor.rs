@@ -1,7 +1,7 @@
 //! Scenario editor: a transparent textarea over syntax-highlighted source, checked 150 ms after the
 //! last keystroke. Errors never stop the run; the last valid source keeps running.
 
-use super::completion::{self, use_completer, Completer};
+use super::completion::{self, Completer, use_completer};
 use super::warnings::warning_list;
 use std::rc::Rc;
 
@@ -9,19 +9,19 @@ use lockstep_sim::base::ids::Ms;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::diagnostics::{problem_card, DiagnosticCallbacks};
+use super::diagnostics::{DiagnosticCallbacks, problem_card};
 use super::drafts::{self, Change};
-use super::editor_bar::{bar, Edited};
-use super::expectations::{verdict_list, Checked};
+use super::editor_bar::{Edited, bar};
+use super::expectations::{Checked, verdict_list};
 use super::goal::{lucky_card, reached_card};
-use super::source_check::{use_source_check, SourceCheck};
+use super::source_check::{SourceCheck, use_source_check};
 use super::syntax_highlight::{code_line, hues, wrong};
-use crate::i18n::panel::EditorText;
 use crate::i18n::Locale;
+use crate::i18n::panel::EditorText;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::Msg;
 use crate::state::run::RunHandle;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::prose::prose;
 
 /// Edited source that has not been run yet.

@@ -12,11 +12,11 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::files;
-use crate::i18n::panel::{one_problem, EditorText};
+use crate::i18n::panel::{EditorText, one_problem};
 use crate::state::lesson::scenario::is_told;
 use crate::state::msg::{Msg, Notice};
 use crate::ui::download::save;
-use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::icon::{Icon, icon, sized};
 use crate::ui::storage::text::StorageText;
 
 /// Editor state shown by the toolbar.

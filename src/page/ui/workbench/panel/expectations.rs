@@ -11,9 +11,9 @@ use yew::prelude::*;
 
 use crate::i18n::panel::EditorText;
 use crate::i18n::sentence::Speaker;
-use crate::i18n::{clock, expectations, Locale};
+use crate::i18n::{Locale, clock, expectations};
 use crate::state::frame::Frame;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 
 /// Maximum number of facts listed below an expectation.
 const MAX_FACTS: usize = 4;

@@ -3,7 +3,7 @@
 use gloo_events::EventListener;
 use js_sys::Uint8Array;
 use lockstep_scenario::spelling::unify_line_breaks;
-use lockstep_scenario::{decode_with, encoding_notice, recognize, Encoding, InputError, Warning};
+use lockstep_scenario::{Encoding, InputError, Warning, decode_with, encoding_notice, recognize};
 use web_sys::{File, FileReader, HtmlInputElement, TextDecoder, TextDecoderOptions};
 use yew::prelude::*;
 

@@ -2,16 +2,16 @@
 
 use yew::prelude::*;
 
+use crate::i18n::Locale;
 use crate::i18n::order::OrderWords;
 use crate::i18n::panel::PanelText;
-use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
-use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::scenario::{Scenario, lang};
 use crate::state::luck::Doubt;
 use crate::state::msg::Msg;
 use crate::ui::focus;
-use crate::ui::icon::{die, sized, Icon};
+use crate::ui::icon::{Icon, die, sized};
 
 /// Renders the "goal reached" card with a link to the next lesson. `runs` is false for a draft that
 /// has not been run.

@@ -1,15 +1,15 @@
 //! The Fields of the Why tab: an entity's fields, under their RocketMQ names, and its recent events.
 
-use lockstep_analysis::explain::{why, About, Run};
+use lockstep_analysis::explain::{About, Run, why};
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
-use super::fields::{marked, table, FieldHistory, Line};
+use super::fields::{FieldHistory, Line, marked, table};
 use super::inspect_fields::fields_of;
 use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
-use crate::i18n::sentence::{queue_name, Speaker};
+use crate::i18n::sentence::{Speaker, queue_name};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::run::RunData;

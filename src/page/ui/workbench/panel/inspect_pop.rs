@@ -2,8 +2,8 @@
 
 use lockstep_sim::base::code::Code as _;
 use lockstep_sim::base::ids::{AttemptId, GroupId, MessageQueue, MsgId};
-use lockstep_sim::nodes::broker::pop::OrderInfo;
 use lockstep_sim::nodes::broker::Broker;
+use lockstep_sim::nodes::broker::pop::OrderInfo;
 use lockstep_sim::nodes::consumer::grpc::GrpcClient;
 use lockstep_sim::nodes::proxy::TrackKey;
 use lockstep_sim::protocol::pop::{Backoff, GrpcKind};
@@ -55,11 +55,7 @@ pub(crate) fn queue(
 
 fn offsets(list: impl Iterator<Item = i64>) -> String {
     let list: Vec<String> = list.map(number).collect();
-    if list.is_empty() {
-        "\u{2013}".to_owned()
-    } else {
-        list.join(", ")
-    }
+    if list.is_empty() { "\u{2013}".to_owned() } else { list.join(", ") }
 }
 
 /// The fields of `ConsumerOrderInfoManager.OrderInfo`.

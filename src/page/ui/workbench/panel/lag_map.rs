@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::Props;
 use crate::diagram::geometry::Rect;
 use crate::diagram::label_text::LabelText;
-use crate::diagram::svg::{subject_id, Path};
+use crate::diagram::svg::{Path, subject_id};
 use crate::diagram::text::DiagramText;
 use crate::i18n::number;
 use crate::state::frame::Frame;

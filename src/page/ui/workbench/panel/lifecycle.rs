@@ -8,7 +8,7 @@ use crate::diagram::lifecycle_text::LifecycleText;
 use crate::diagram::svg::Path;
 use crate::diagram::text::state_name;
 use crate::i18n::sentence::Speaker;
-use crate::i18n::{clock, span, Locale};
+use crate::i18n::{Locale, clock, span};
 use crate::state::msg::Msg;
 use crate::ui::draw::Draw;
 

@@ -58,7 +58,7 @@ pub(crate) use editor::Draft;
 pub(crate) use log::Filter;
 pub(crate) use routing::Bench;
 pub(crate) use {
-    expectations::{goal_states, GoalState},
+    expectations::{GoalState, goal_states},
     setup::Field,
     why::summary,
 };

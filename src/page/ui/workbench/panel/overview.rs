@@ -9,7 +9,7 @@ use lockstep_view::overview::{self, Card, Verdict};
 use yew::prelude::*;
 
 use crate::diagram::label_text::LabelText;
-use crate::i18n::{number, Locale};
+use crate::i18n::{Locale, number};
 use crate::state::msg::Msg;
 use crate::ui::element_width::use_width;
 use crate::ui::text_width;

@@ -9,12 +9,12 @@ use yew::prelude::*;
 use crate::i18n::Locale;
 use crate::state::job::text::ToolsText;
 use crate::state::recent::{self, Entry, Status};
-use crate::state::storage::{self, title_of, Area};
+use crate::state::storage::{self, Area, title_of};
 use crate::ui::dialog::use_dialog;
 use crate::ui::focus;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::storage::text::StorageText;
-use crate::ui::storage::{use_storage_change, DeleteButton};
+use crate::ui::storage::{DeleteButton, use_storage_change};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {

@@ -1,17 +1,17 @@
 //! The scenario language reference: a button and its searchable dialog.
 
 use lockstep_scenario::{
-    EventRow, Form, CLIENT_EVENTS, GRAMMAR, MESSAGE_EVENTS, PARTY_EVENTS, PRESENTATION_SYNTAX,
+    CLIENT_EVENTS, EventRow, Form, GRAMMAR, MESSAGE_EVENTS, PARTY_EVENTS, PRESENTATION_SYNTAX,
     QUEUE_EVENTS,
 };
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::i18n::reference::translate;
 use crate::i18n::Locale;
+use crate::i18n::reference::translate;
 use crate::state::job::text::ToolsText;
 use crate::ui::dialog::use_dialog;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::prose::prose;
 
 #[derive(Clone, PartialEq, Properties)]

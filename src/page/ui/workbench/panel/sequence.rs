@@ -11,12 +11,12 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::throttle::use_throttled_frame;
+use crate::i18n::Locale;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::sequence::{Diagram, SequenceText};
-use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::setup::{use_setup, Request};
+use crate::state::setup::{Request, use_setup};
 use crate::ui::copy::CopyButton;
 use crate::ui::download::save;
 use crate::ui::element_width::use_width;

@@ -5,18 +5,18 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lockstep_scenario::{achieved, evaluate, Evidence, Judged, Program, Verdict, Warning};
+use lockstep_scenario::{Evidence, Judged, Program, Verdict, Warning, achieved, evaluate};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use yew::prelude::*;
 
-use super::expectations::{verdict_views, Checked};
-use crate::i18n::{clock, number, Locale};
+use super::expectations::{Checked, verdict_views};
+use crate::i18n::{Locale, clock, number};
 use crate::platform::real_time;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::luck::{Doubt, GoalCheck, Standing};
-use crate::state::slice::{percent, Slice, Status, EVENTS_PER_UNIT, FIRST_SLICE_MS, SLICE_MS};
+use crate::state::slice::{EVENTS_PER_UNIT, FIRST_SLICE_MS, SLICE_MS, Slice, Status, percent};
 use crate::ui::progress::{Progress, Task, TaskProgress};
 use crate::ui::progress_text::ProgressText;
 

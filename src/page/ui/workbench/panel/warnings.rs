@@ -3,10 +3,10 @@
 use lockstep_scenario::{Fix, Warning};
 use yew::prelude::*;
 
+use crate::i18n::Locale;
 use crate::i18n::input::{self, InputText};
 use crate::i18n::panel::EditorText;
-use crate::i18n::Locale;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::prose::prose;
 
 /// Maximum number of warnings listed.

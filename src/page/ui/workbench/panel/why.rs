@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use lockstep_analysis::explain::{
-    why, About, Amount, Explanation, Headline, Reason, Run, ValueName,
+    About, Amount, Explanation, Headline, Reason, Run, ValueName, why,
 };
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::world::subject::Subject;
@@ -14,11 +14,11 @@ use yew::prelude::*;
 
 use super::breakable;
 use super::cause_chain::step;
-use super::fields::{table, FieldHistory, Line};
+use super::fields::{FieldHistory, Line, table};
 use super::inspect::{inspect, title_of};
 use super::legend::{self, Legend};
 use super::lifecycle::diagram;
-use super::{subject, Props};
+use super::{Props, subject};
 use crate::diagram::lifecycle_text::LifecycleText;
 use crate::i18n::clock;
 use crate::i18n::explain::RuleText;
@@ -31,10 +31,10 @@ use crate::state::msg::{Msg, Tab};
 use crate::state::playground::context::use_playground;
 use crate::state::run::RunData;
 use crate::ui::diagram::LifecycleStrip;
-use crate::ui::icon::{icon, Icon};
-use crate::ui::token::{size, Face, Hue};
-use crate::ui::workbench::verdicts::violations;
+use crate::ui::icon::{Icon, icon};
+use crate::ui::token::{Face, Hue, size};
 use crate::ui::workbench::WorkbenchText;
+use crate::ui::workbench::verdicts::violations;
 
 #[component]
 pub(super) fn WhyTab(Props { frame, on }: &Props) -> Html {

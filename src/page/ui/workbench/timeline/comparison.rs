@@ -9,12 +9,12 @@ use lockstep_view::compare::Side;
 use lockstep_view::timeline::RowKey;
 use yew::prelude::*;
 
-use super::geometry::{Px, PITCH};
+use super::geometry::{PITCH, Px};
 use super::row::{Named, Sheet};
 use super::rows::{Label, Projection, TimerView};
 use crate::state::comparison::ComparisonFrame;
 use crate::state::frame::Frame;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::workbench::comparison::sign;
 
 /// One row.

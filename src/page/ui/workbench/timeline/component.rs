@@ -10,21 +10,21 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::comparison::PairRow;
-use super::geometry::{span_text, Px, View, PITCH};
+use super::geometry::{PITCH, Px, View, span_text};
 use super::heading::Heading;
 use super::marks::{marks, row_timers};
 use super::minimap::map;
 use super::row::{Row, Sheet};
 use super::rows::{Arrangement, Projection};
 use super::ruler::{Lines, Ruler};
-use super::{comparison, paint, pointer, size, SharedView};
+use super::{SharedView, comparison, paint, pointer, size};
 use crate::diagram::svg::subject_id;
 use crate::i18n::{clock, number};
 use crate::platform::paint::use_painter;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::actions::use_long_press;
-use crate::ui::icon::{broken_mark, icon, Icon};
+use crate::ui::icon::{Icon, broken_mark, icon};
 use crate::ui::select::{Choice, Select};
 use crate::ui::workbench::focused_queue::{bring, use_concern};
 use crate::ui::workbench::timeline::text::TimelineText;
@@ -169,11 +169,7 @@ fn reserved_rows(frame: &Frame) -> usize {
     let masters = run.session.world().shared.names.masters().count();
     let queues = (masters * counts.max().unwrap_or(0)).max(MIN_ROWS);
 
-    if frame.pair.is_some() {
-        2 * queues
-    } else {
-        queues
-    }
+    if frame.pair.is_some() { 2 * queues } else { queues }
 }
 
 /// Zooms to the time span of an entity while requested, then restores the previous window.
@@ -278,11 +274,7 @@ fn name(row: &PairRow, on: &Callback<Msg>) -> Html {
 
 /// Returns the time reported to screen readers, rounded down to whole seconds during playback.
 fn steady(frame: &Frame) -> Ms {
-    if frame.playing {
-        frame.now_ms / 1_000 * 1_000
-    } else {
-        frame.now_ms
-    }
+    if frame.playing { frame.now_ms / 1_000 * 1_000 } else { frame.now_ms }
 }
 
 /// Renders the zoom control with the visible time span.

@@ -6,10 +6,10 @@ use lockstep_sim::base::ids::TopicId;
 use lockstep_sim::runtime::names::TopicUse;
 use yew::prelude::*;
 
+use crate::i18n::Locale;
 use crate::i18n::compare::CompareText;
 use crate::i18n::number;
 use crate::i18n::sentence::Speaker;
-use crate::i18n::Locale;
 use crate::platform::paint::Timed;
 use crate::state::clock::SPEEDS;
 use crate::state::focus_view::use_focus_view;
@@ -17,13 +17,13 @@ use crate::state::frame::Frame;
 use crate::state::guide::GUIDED;
 use crate::state::msg::{Msg, StepSize, StopAt};
 use crate::ui::diagram;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::keys_text::KeysText;
 use crate::ui::page_header::Menu;
 use crate::ui::select::{Choice, Select};
 use crate::ui::shell_text::Shell;
-use crate::ui::workbench::timeline::text::{TimelineText, TransportText};
 use crate::ui::workbench::WorkbenchText;
+use crate::ui::workbench::timeline::text::{TimelineText, TransportText};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_view::timeline::{Mark, MarkKind};
 use yew::prelude::*;
 
-use super::geometry::{clusters, label_px, Px, View};
+use super::geometry::{Px, View, clusters, label_px};
 use super::row::Sheet;
 use super::rows::TimerView;
 use crate::i18n::clock;
@@ -19,7 +19,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::msg::Msg;
 use crate::state::run::RunData;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::workbench::timeline::text::TimelineText;
 
 /// Maximum number of labelled marks; further ones are unlabelled ticks.

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
-use lockstep_view::timeline::{GapCause, GapView, RowKey, Window, OPEN_MS};
+use lockstep_view::timeline::{GapCause, GapView, OPEN_MS, RowKey, Window};
 
 use super::row::Named;
 use crate::state::run::RunData;

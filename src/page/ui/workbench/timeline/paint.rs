@@ -8,9 +8,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::SharedView;
 use super::geometry::Px;
 use super::marks::MARGIN_PX;
-use super::SharedView;
 use crate::platform::paint::{Instant, Painter};
 
 /// Tick labels within this distance of the playhead's knob are hidden.

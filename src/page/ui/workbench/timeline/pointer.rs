@@ -281,11 +281,7 @@ impl HandlerState {
 
     /// Returns the message callback of the first or second run.
     fn on_run(&self, second: bool) -> &Callback<Msg> {
-        if second {
-            &self.on_second
-        } else {
-            &self.on
-        }
+        if second { &self.on_second } else { &self.on }
     }
 
     fn hover(&self, bar: Option<Bar>) {

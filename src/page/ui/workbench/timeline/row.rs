@@ -6,11 +6,11 @@ use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 use lockstep_view::timeline::{
-    BandView, BarView, Bit, GapView, PauseView, RowKey, RowView, Shade, OPEN_MS,
+    BandView, BarView, Bit, GapView, OPEN_MS, PauseView, RowKey, RowView, Shade,
 };
 use yew::prelude::*;
 
-use super::geometry::{free, label_px, Px, View};
+use super::geometry::{Px, View, free, label_px};
 use crate::diagram::svg::subject_id;
 use crate::ui::token::Hue;
 

@@ -16,7 +16,7 @@ use super::outages::add_outages;
 use super::row::Named;
 use crate::diagram::label_text::LabelText;
 use crate::i18n::number;
-use crate::i18n::sentence::{queue_name, Speaker};
+use crate::i18n::sentence::{Speaker, queue_name};
 use crate::state::frame::Frame;
 use crate::state::run::RunData;
 use crate::state::timeline_stalls::timeline_stalls;

@@ -3,10 +3,10 @@
 use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
-use super::geometry::{label_px, tick_text, Px, View};
+use super::geometry::{Px, View, label_px, tick_text};
 use super::row::Sheet;
 use crate::diagram::geometry::Rect;
-use crate::diagram::svg::{num, Path};
+use crate::diagram::svg::{Path, num};
 
 /// Half-width of the divergence marker including its padding, in px.
 const DIVERGENCE_PX: f64 = 12.0;

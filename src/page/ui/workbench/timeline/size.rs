@@ -1,8 +1,8 @@
 //! Tracking of the timeline's size and scroll position. Querying them in every frame would force a
 //! layout each time.
 
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 

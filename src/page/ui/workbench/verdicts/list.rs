@@ -10,12 +10,12 @@ use lockstep_sim::processed::Disorder;
 use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
-use super::{is_checked, LIST};
+use super::{LIST, is_checked};
 use crate::i18n::sentence::Speaker;
-use crate::i18n::{clock, Locale};
+use crate::i18n::{Locale, clock};
 use crate::state::msg::{Msg, Tab};
 use crate::state::run::RunHandle;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::shell_text::Shell;
 
 /// Properties of [`List`].

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::guarantee::{of_check, Missing, Promise, Verdict};
+use lockstep_analysis::guarantee::{Missing, Promise, Verdict, of_check};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::monitor::invariants::ViolationKind;
@@ -15,7 +15,7 @@ use crate::platform::embed::is_embedded;
 use crate::platform::paint::Timed;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::ui::icon::{icon, Icon};
+use crate::ui::icon::{Icon, icon};
 use crate::ui::shell_text::Shell;
 
 mod list;

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lockstep_analysis::guarantee::{verdicts, Verdict};
+use lockstep_analysis::guarantee::{Verdict, verdicts};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::command::GroupSetting;
 use lockstep_sim::protocol::property::Property;
 
-use super::{constant, constants, upgrade, with_margin, SHORT_CALL_MS};
+use super::{SHORT_CALL_MS, constant, constants, upgrade, with_margin};
 use crate::counterfactual::edit::{scripted, without};
 use crate::diagnose::fixes::broker_changes::{slave_reads, sync_flush};
 use crate::diagnose::fixes::{Candidate, Scope};
@@ -120,8 +120,11 @@ impl Scope<'_> {
                 vec![Kind::StableClientId.by(self.without_client_ids(client))]
             }
             Cause::MixedStrategies { .. } => {
-                vec![Kind::SameStrategy
-                    .by([without(run, |c| matches!(c, Command::Set(Property::Strategy { .. })))])]
+                vec![
+                    Kind::SameStrategy.by([without(run, |c| {
+                        matches!(c, Command::Set(Property::Strategy { .. }))
+                    })]),
+                ]
             }
             _ => Vec::new(),
         }
@@ -197,8 +200,10 @@ impl Scope<'_> {
         let run = self.run;
         match cause {
             Cause::TransactionMismatch { msg, local } => {
-                vec![Kind::AnswerChecks
-                    .by([scripted(run, msg, |script| script.checks = vec![local])])]
+                vec![
+                    Kind::AnswerChecks
+                        .by([scripted(run, msg, |script| script.checks = vec![local])]),
+                ]
             }
             Cause::CommittedTwice => {
                 self.longer_transaction_timeout(self.messages()).into_iter().collect()

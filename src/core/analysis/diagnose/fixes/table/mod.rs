@@ -17,7 +17,7 @@ use lockstep_sim::protocol::property::Property;
 
 use super::broker_changes::sync_flush;
 use super::{Candidate, Scope};
-use crate::counterfactual::edit::{instead, without, WITH_DEAD_LETTERS};
+use crate::counterfactual::edit::{WITH_DEAD_LETTERS, instead, without};
 use crate::counterfactual::safety::PoisonMessages;
 use crate::counterfactual::{Change, SHORT_IDLE_MS};
 use crate::diagnose::rules::Attribution;

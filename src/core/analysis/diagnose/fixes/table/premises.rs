@@ -8,7 +8,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, Fact, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand};
 use lockstep_sim::protocol::property::{Property, PropertyKind};
 
-use crate::counterfactual::{Change, CHANNEL_TIMEOUT_SINCE};
+use crate::counterfactual::{CHANNEL_TIMEOUT_SINCE, Change};
 use crate::diagnose::fixes::{Candidate, Scope};
 use crate::diagnose::{RemedyKind as Kind, SymptomKind};
 use crate::guarantee::can_await_termination;

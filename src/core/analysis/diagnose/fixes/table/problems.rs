@@ -4,12 +4,12 @@ use lockstep_sim::base::ids::Party;
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
 use lockstep_sim::protocol::fact::{Decision, DeleteReason, Fact, SendFailure};
 
-use super::{shorter_lease, upgrade, SHORT_CALL_MS};
+use super::{SHORT_CALL_MS, shorter_lease, upgrade};
 use crate::counterfactual;
-use crate::counterfactual::edit::{scripted, without, WITH_DEAD_LETTERS};
+use crate::counterfactual::edit::{WITH_DEAD_LETTERS, scripted, without};
 use crate::diagnose::fixes::{Candidate, Scope};
 use crate::diagnose::{Cause, Held, RemedyKind as Kind, RootFactor};
-use crate::status::{ownership, Reason};
+use crate::status::{Reason, ownership};
 
 impl Scope<'_> {
     pub(super) fn for_consumer_problem(&self, problem: Cause) -> Vec<Candidate> {
@@ -45,19 +45,23 @@ impl Scope<'_> {
     pub(super) fn for_send_problem(&self, problem: Cause) -> Vec<Candidate> {
         let run = self.run;
         match problem {
-            Cause::SentLate { .. } => vec![Kind::OneSender.by(self
-                .sent_in_time()
-                .into_iter()
-                .map(Some)
-                .chain(self.one_sender()))],
+            Cause::SentLate { .. } => vec![
+                Kind::OneSender.by(self
+                    .sent_in_time()
+                    .into_iter()
+                    .map(Some)
+                    .chain(self.one_sender())),
+            ],
             Cause::CommittedLate { msg } => {
                 let at_once = scripted(run, msg, |script| {
                     (script.decision, script.after_ms) = (Decision::Commit, 0)
                 });
                 vec![Kind::CommitBeforeNextSend.by([at_once, self.next_send_after_commit()])]
             }
-            Cause::TypeMismatch { .. } => vec![Kind::MatchingTopicType
-                .by([self.example.and_then(|one| counterfactual::fitting_type(run, one.msg))])],
+            Cause::TypeMismatch { .. } => vec![
+                Kind::MatchingTopicType
+                    .by([self.example.and_then(|one| counterfactual::fitting_type(run, one.msg))]),
+            ],
             Cause::NegativeKey { .. } => vec![self.keyed_selector()],
             Cause::SendsFailed { failure: SendFailure::GroupWithDelay, .. } => {
                 vec![Kind::NoDelay.by([self.no_delays()])]

@@ -9,7 +9,7 @@ use crate::base::ids::{MessageQueue, Party, TopicId};
 use crate::base::rng::Stream;
 use crate::base::work;
 use crate::model::{Blocking, Model};
-use crate::nodes::broker::read::{filter_entries, GetStatus};
+use crate::nodes::broker::read::{GetStatus, filter_entries};
 use crate::protocol::event::{Cached, Packet};
 use crate::protocol::fact::{Fact, RequestKind};
 use crate::protocol::pop::PopFact;

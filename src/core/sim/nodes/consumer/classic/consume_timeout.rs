@@ -88,9 +88,10 @@ impl Client {
             let level = if normal.is_some() { normal_level(times) } else { asked };
             shared.fact(Fact::SentBack { client, msg, level, reconsume_times });
             if let Some(entry) = self.entry(queue, serial)
-                && entry.waiting().next().is_some_and(|first| first.offset == message.offset) {
-                    entry.remove(&[message]);
-                }
+                && entry.waiting().next().is_some_and(|first| first.offset == message.offset)
+            {
+                entry.remove(&[message]);
+            }
         } else if let Some(tried) = self.next_normal_send(shared, normal) {
             let normal = Some((tried.0 + 1, tried.1));
             let what = Pending::ExpiredBack { expired, normal };

@@ -264,11 +264,14 @@ impl Client {
         let Some(index) = self.backs.iter().position(|b| b.token == token) else { return };
         let mut back = self.backs.remove(index);
         let more = 1 + shared.model.retry_times_when_send_failed;
-        if !taken && i64::from(back.attempts) < more && shared.now_ms < back.deadline_ms
-            && let Some(message) = back.call.batch.get(back.at).copied() {
-                let max = shared.group(self.group).effective_max_reconsume_times();
-                return self.send_one_back(shared, back, message, max);
-            }
+        if !taken
+            && i64::from(back.attempts) < more
+            && shared.now_ms < back.deadline_ms
+            && let Some(message) = back.call.batch.get(back.at).copied()
+        {
+            let max = shared.group(self.group).effective_max_reconsume_times();
+            return self.send_one_back(shared, back, message, max);
+        }
         if !taken {
             if let Some(message) = back.call.batch.get_mut(back.at) {
                 message.reconsume_times += 1;

@@ -206,9 +206,10 @@ impl ProcessQueue {
         }
         for message in messages {
             if let Ok(index) = self.waiting.binary_search_by_key(&message.offset, |m| m.offset)
-                && let Some(gone) = self.waiting.remove(index) {
-                    self.bytes -= u64::from(gone.bytes);
-                }
+                && let Some(gone) = self.waiting.remove(index)
+            {
+                self.bytes -= u64::from(gone.bytes);
+            }
         }
         Some(self.waiting.front().map_or(self.highest + 1, |m| m.offset))
     }

@@ -8,7 +8,7 @@ use super::{AfterHeartbeat, Client, Pending, ProcessQueue};
 use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{BrokerId, ClientId, MessageQueue, Ms, TopicId};
 use crate::base::rng::Stream;
-use crate::model::{Model, Version, NEVER};
+use crate::model::{Model, NEVER, Version};
 use crate::protocol::event::{ClientTimer, Packet};
 use crate::protocol::fact::{DropReason, Fact, RoundCause};
 use crate::rules::release::{self, Attempt};

@@ -63,9 +63,10 @@ impl Client {
         }
         worker.next.push_back(*timer);
         if let ClientTimer::ConsumeLater { queue, serial } = *timer
-            && let Some(entry) = self.entry(queue, serial) {
-                entry.task = Task::Queued;
-            }
+            && let Some(entry) = self.entry(queue, serial)
+        {
+            entry.task = Task::Queued;
+        }
         true
     }
 

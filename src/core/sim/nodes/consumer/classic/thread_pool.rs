@@ -64,10 +64,11 @@ impl Client {
     pub(super) fn release_thread(&mut self, shared: &mut Shared) {
         self.busy = self.busy.saturating_sub(1);
         if self.busy < self.threads
-            && let Some(task) = self.pool_waiting.pop_front() {
-                self.busy += 1;
-                self.run_task(shared, task);
-            }
+            && let Some(task) = self.pool_waiting.pop_front()
+        {
+            self.busy += 1;
+            self.run_task(shared, task);
+        }
         self.after_task(shared);
     }
 

@@ -143,10 +143,11 @@ impl GrpcClient {
     fn release_thread(&mut self, shared: &mut Shared) {
         self.busy = self.busy.saturating_sub(1);
         if self.busy < self.threads
-            && let Some(number) = self.pool_waiting.pop_front() {
-                self.busy += 1;
-                self.begin_call(shared, number);
-            }
+            && let Some(number) = self.pool_waiting.pop_front()
+        {
+            self.busy += 1;
+            self.begin_call(shared, number);
+        }
     }
 
     fn begin_call(&mut self, shared: &mut Shared, sequence_number: u32) {

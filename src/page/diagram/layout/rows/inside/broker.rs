@@ -2,9 +2,9 @@
 
 use lockstep_sim::base::ids::RecordId;
 
-use super::{index, path, sequence, table, Growing};
+use super::{Growing, index, path, sequence, table};
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::{strip, Align, Anchor, Area as _, Context, Picture, Shape, Style};
+use crate::diagram::layout::{Align, Anchor, Area as _, Context, Picture, Shape, Style, strip};
 use crate::diagram::scene::inside::{BrokerInside, LogRecord};
 
 /// Width of the commit log's name beside it, and of a record.

@@ -6,7 +6,7 @@ use super::queue::{Bands, Lines};
 use super::sequence;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
-    wire, Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Style,
+    Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Style, wire,
 };
 use crate::diagram::scene::inside::Cache;
 use crate::diagram::scene::{Link, QueueRow, Tone, Words};

@@ -4,7 +4,7 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 use super::queue::{self, Lines};
-use super::{cache, neighbours, Growing, CHANNEL, SECTION_GAP};
+use super::{CHANNEL, Growing, SECTION_GAP, cache, neighbours};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::wire::{self, HEAD};
 use crate::diagram::layout::{Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style};
@@ -37,11 +37,7 @@ struct Row<'a> {
 
 impl Row<'_> {
     fn link(&self) -> Link {
-        if self.is_cut || self.served.cache.is_err() {
-            Link::Stopped
-        } else {
-            Link::Idle
-        }
+        if self.is_cut || self.served.cache.is_err() { Link::Stopped } else { Link::Idle }
     }
 }
 

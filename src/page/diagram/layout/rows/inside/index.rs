@@ -6,7 +6,7 @@ use super::sequence;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::panel::ringed;
 use crate::diagram::layout::{
-    strip, Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style,
+    Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Style, strip,
 };
 use crate::diagram::scene::inside::{Index, IndexEntry};
 use crate::diagram::scene::{ShelfKind, Words};
@@ -121,11 +121,7 @@ fn entry_width(metrics: Metrics, index: &Index, room: f64) -> f64 {
             .filter(|cell| cell.item.is_some())
             .count()
     };
-    if shown(long) < 2 && shown(short) > shown(long) {
-        short
-    } else {
-        long
-    }
+    if shown(long) < 2 && shown(short) > shown(long) { short } else { long }
 }
 
 /// Draws an entry, and returns the place of its token.

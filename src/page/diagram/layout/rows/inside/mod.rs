@@ -20,8 +20,8 @@ use crate::diagram::layout::host::BUTTON_EM;
 use crate::diagram::layout::{
     Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Spacing, Style,
 };
-use crate::diagram::scene::inside::{Inside, InsideText, Timer};
 use crate::diagram::scene::Status;
+use crate::diagram::scene::inside::{Inside, InsideText, Timer};
 
 /// A narrower diagram has only the open node at its top.
 const COLUMNS_EM: f64 = 70.0;

@@ -8,7 +8,7 @@ use super::SECTION_GAP;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::rows::{shelf, wires};
 use crate::diagram::layout::{
-    wire, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
+    Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style, wire,
 };
 use crate::diagram::scene::inside::Inside;
 use crate::diagram::scene::{Consumer, Link, Sign, Status, Task, Tone};

@@ -3,9 +3,9 @@
 use lockstep_sim::base::ids::MessageQueue;
 use lockstep_sim::world::subject::Subject;
 
-use super::{sequence, Growing};
+use super::{Growing, sequence};
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::{strip, Align, Anchor, Area as _, Context, Picture, Shape, Style};
+use crate::diagram::layout::{Align, Anchor, Area as _, Context, Picture, Shape, Style, strip};
 use crate::diagram::scene::inside::{ProducerInside, QueueList, Send, SendThread};
 
 const THREAD_NAME_EM: f64 = 5.2;

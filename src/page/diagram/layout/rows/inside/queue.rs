@@ -5,7 +5,7 @@ use lockstep_sim::world::subject::Subject;
 use super::sequence;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
-    strip, Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style,
+    Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style, strip,
 };
 use crate::diagram::scene::inside::{Inside, Served};
 use crate::diagram::scene::{Lock, QueueRow, Words};

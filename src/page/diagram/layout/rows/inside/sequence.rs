@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use crate::diagram::geometry::Rect;
-use crate::diagram::layout::{strip, Align, Area as _, Context, Metrics, Picture, Style};
-use crate::diagram::scene::inside::{Excerpt, Piece};
+use crate::diagram::layout::{Align, Area as _, Context, Metrics, Picture, Style, strip};
 use crate::diagram::scene::Chip;
+use crate::diagram::scene::inside::{Excerpt, Piece};
 
 pub(super) struct Cell<'a, T> {
     pub range: Range<i64>,

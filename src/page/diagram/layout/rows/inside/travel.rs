@@ -59,7 +59,7 @@ pub(super) fn path(
             [Some(first), end]
         }
         (Station::Routing(_), _) if let Some(path) = through_proxy(leg, start, end, before) => {
-            return Some(path)
+            return Some(path);
         }
         // The producers are not drawn.
         (Station::Routing(_), Station::Queue { .. })

@@ -1,13 +1,13 @@
 //! Divides a phone's height among the bands.
 
 use super::{
-    all_shelves, are_shelves_last, consumer_height, fits_beside, task_height, COLUMNS, CROSSING_H,
-    FRAME, LOCK_H, MARGIN, PRODUCER_H, ROUTING_H, WIRE_H,
+    COLUMNS, CROSSING_H, FRAME, LOCK_H, MARGIN, PRODUCER_H, ROUTING_H, WIRE_H, all_shelves,
+    are_shelves_last, consumer_height, fits_beside, task_height,
 };
 use crate::diagram::layout::picture::Picture;
 use crate::diagram::layout::tiles::hosts;
 use crate::diagram::layout::tiles::plan::Need;
-use crate::diagram::layout::{ruler, Context, Metrics};
+use crate::diagram::layout::{Context, Metrics, ruler};
 
 /// An optional band has the height 0 if it is left out.
 pub(super) struct Heights {
@@ -131,9 +131,5 @@ impl Heights {
 }
 
 fn when(is_needed: bool, h: f64) -> f64 {
-    if is_needed {
-        h
-    } else {
-        0.0
-    }
+    if is_needed { h } else { 0.0 }
 }

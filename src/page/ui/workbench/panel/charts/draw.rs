@@ -3,12 +3,12 @@
 use lockstep_sim::base::ids::Ms;
 use lockstep_view::charts::{Bucket, ChartsView, Quantiles};
 
-use super::rows::{selected_queue, without_progress};
 use super::OVER_TIME;
+use super::rows::{selected_queue, without_progress};
 use crate::i18n::{left, number};
 use crate::state::frame::Frame;
 use crate::ui::plot::{
-    columns, lines, shares, ticks, Column, Columns, Line, Lines, Margins, Rank, Share, Shares,
+    Column, Columns, Line, Lines, Margins, Rank, Share, Shares, columns, lines, shares, ticks,
 };
 use crate::ui::workbench::panel::views_text::ChartsText;
 

@@ -10,14 +10,14 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::throttle::use_throttled_frame;
-use super::views::{card, fits_two_columns, table, TableCell};
-use crate::i18n::{clock, number, Locale};
+use super::views::{TableCell, card, fits_two_columns, table};
+use crate::i18n::{Locale, clock, number};
 use crate::platform::viewport;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::download::save;
 use crate::ui::element_width::use_width;
-use crate::ui::plot::{csv, svg_file, Drawn, Margins};
+use crate::ui::plot::{Drawn, Margins, csv, svg_file};
 use crate::ui::workbench::panel::views_text::{ChartsText, ViewsText};
 
 mod draw;

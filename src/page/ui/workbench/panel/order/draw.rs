@@ -10,8 +10,8 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::svg::fall;
 use crate::state::frame::Frame;
 use crate::state::message::MessageState;
-use crate::ui::draw::{classes, Draw};
-use crate::ui::token::{radius, shape, size, Hue, Look};
+use crate::ui::draw::{Draw, classes};
+use crate::ui::token::{Hue, Look, radius, shape, size};
 use crate::ui::workbench::panel::views_text::OrderText;
 
 /// Width of a card's frame and padding, in pixels.
@@ -40,11 +40,7 @@ pub(crate) fn messages(width: u32) -> usize {
 }
 
 fn label_width(width: u32) -> f64 {
-    if width < 480 {
-        106.0
-    } else {
-        138.0
-    }
+    if width < 480 { 106.0 } else { 138.0 }
 }
 
 /// Dimensions and positions of the strips.

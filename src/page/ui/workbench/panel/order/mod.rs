@@ -11,14 +11,14 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::throttle::use_throttled_frame;
-use super::views::{fits_two_columns, table, TableCell};
+use super::views::{TableCell, fits_two_columns, table};
 use crate::diagram::svg::subject_of;
 use crate::i18n::{clock, number};
 use crate::state::frame::Frame;
 use crate::state::message::MessageState;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::element_width::use_width;
-use crate::ui::icon::{broken_mark, sized, Icon};
+use crate::ui::icon::{Icon, broken_mark, sized};
 use crate::ui::token::{Hue, Look, Token};
 use crate::ui::workbench::panel::views_text::{OrderText, ViewsText};
 
@@ -87,11 +87,7 @@ fn is_wide(group: &GroupStrips) -> bool {
 
 /// Width of a card, in pixels.
 fn card_width(width: u32, wide: bool) -> u32 {
-    if fits_two_columns(width) && !wide {
-        (width - 14) / 2
-    } else {
-        width
-    }
+    if fits_two_columns(width) && !wide { (width - 14) / 2 } else { width }
 }
 
 fn project(frame: &Frame, messages: usize, data: &mut Order) -> OrderView {

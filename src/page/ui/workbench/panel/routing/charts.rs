@@ -2,13 +2,13 @@
 //! each function, and the `Math.abs` overflow pitfall.
 
 use lockstep_view::diagram::NO_HUE;
-use lockstep_view::routing::{trap, Load, TrapCell, MIN_VALUE_TEXT};
+use lockstep_view::routing::{Load, MIN_VALUE_TEXT, TrapCell, trap};
 use yew::prelude::*;
 
 use super::super::views::card;
-use super::{function_name, value_of, View};
+use super::{View, function_name, value_of};
 use crate::i18n::number;
-use crate::ui::plot::{columns, Column, Columns, Margins};
+use crate::ui::plot::{Column, Columns, Margins, columns};
 
 /// Height of a row of columns in pixels.
 const HEIGHT_PX: u32 = 96;

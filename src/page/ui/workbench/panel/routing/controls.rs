@@ -1,15 +1,15 @@
 //! Routing inputs: the routing function, the queue counts and the list of message groups.
 
-use lockstep_view::routing::{grow_scenario, Function, NamesProblem, MAX_QUEUES};
+use lockstep_view::routing::{Function, MAX_QUEUES, NamesProblem, grow_scenario};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::super::views::card;
-use super::{function_name, text_of, value_of, Bench, View};
+use super::{Bench, View, function_name, text_of, value_of};
 use crate::i18n::number;
 use crate::state::msg::Msg;
 use crate::ui::copy::CopyButton;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 
 /// Maximum number of `series` lines generated, one per letter.
 const MAX_SERIES: usize = 26;

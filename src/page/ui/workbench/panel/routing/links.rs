@@ -10,8 +10,8 @@ use super::View;
 use crate::diagram::geometry::Rect;
 use crate::diagram::svg::wire;
 use crate::state::message::MessageState;
-use crate::ui::draw::{classes, Draw};
-use crate::ui::token::{shape, Hue, Look};
+use crate::ui::draw::{Draw, classes};
+use crate::ui::token::{Hue, Look, shape};
 
 /// Up to this count all queues are drawn; above it, only those that hold a listed group.
 const MAX_BOXES: u32 = 16;

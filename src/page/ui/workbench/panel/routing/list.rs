@@ -5,7 +5,7 @@ use lockstep_view::routing::{Bits, Function, Landing, Number, Row};
 use yew::prelude::*;
 
 use super::super::views::card;
-use super::{function_name, landing, View};
+use super::{View, function_name, landing};
 use crate::i18n::number;
 use crate::state::message::MessageState;
 use crate::ui::token::{Hue, Look, Token};

@@ -4,10 +4,10 @@
 use std::rc::Rc;
 
 use lockstep_sim::rules::routing::Sdk;
-use lockstep_view::diagram::{hue, Rule, NO_HUE};
+use lockstep_view::diagram::{NO_HUE, Rule, hue};
 use lockstep_view::routing::{
-    hot_load, load, moving, names, rows, Function, Landing, Load, Names, NamesProblem, Row,
-    MAX_QUEUES,
+    Function, Landing, Load, MAX_QUEUES, Names, NamesProblem, Row, hot_load, load, moving, names,
+    rows,
 };
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;

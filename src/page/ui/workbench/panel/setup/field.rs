@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::icon::{Icon, icon, sized};
 use crate::ui::workbench::panel::prose;
 
 #[derive(Clone, Debug, PartialEq, Properties)]

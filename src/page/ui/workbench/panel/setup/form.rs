@@ -1,6 +1,6 @@
 //! The Setup form. Edits are collected, and then applied by a restart or to the running system.
 
-use lockstep_scenario::{live_commands, set_traffic, SetupEdit, SetupError};
+use lockstep_scenario::{SetupEdit, SetupError, live_commands, set_traffic};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
@@ -9,16 +9,16 @@ use super::import::ImportDialog;
 use super::pending::{self, Input};
 use super::section::Cards;
 use super::traffic::TrafficCard;
-use super::{submit, Props};
-use crate::i18n::setup::{presets, SetupText};
+use super::{Props, submit};
+use crate::i18n::setup::{SetupText, presets};
 use crate::state::focus_view::use_focus_view;
 use crate::state::msg::Msg;
 use crate::state::playground::source_with;
-use crate::state::setup::{use_setup, Request};
+use crate::state::setup::{Request, use_setup};
 use crate::state::setup_form::{Preview, TrafficFields};
 use crate::ui::diagram::select;
 use crate::ui::focus;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::workbench::panel::goal::last_hint;
 use crate::ui::workbench::panel::prose;
 use crate::ui::workbench::panel::recent::Recent;

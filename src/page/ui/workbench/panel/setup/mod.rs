@@ -16,9 +16,9 @@ use yew::prelude::*;
 use crate::i18n::setup::SetupText;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Tab};
-use crate::state::setup::{use_setup, Request};
+use crate::state::setup::{Request, use_setup};
 pub(crate) use field::Field;
-pub(super) use pending::{use_input, Input};
+pub(super) use pending::{Input, use_input};
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{set_traffic, SetupError};
+use lockstep_scenario::{SetupError, set_traffic};
 use lockstep_sim::protocol::distribution::Distribution;
 use yew::prelude::*;
 
@@ -15,8 +15,8 @@ use crate::i18n::setup::SetupText;
 use crate::i18n::sweep::percent;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::setup::{use_setup, Request};
-use crate::state::setup_form::{TrafficFields, TrafficInput, MAX_GROUPS};
+use crate::state::setup::{Request, use_setup};
+use crate::state::setup_form::{MAX_GROUPS, TrafficFields, TrafficInput};
 use crate::ui::focus;
 use crate::ui::workbench::panel::prose;
 

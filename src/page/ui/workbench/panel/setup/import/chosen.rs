@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use lockstep_import::{Project, Source, MAX_BYTES};
+use lockstep_import::{MAX_BYTES, Project, Source};
 use lockstep_scenario::InputError;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::{spawn_local, JsFuture};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
     DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry,
 };
@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use super::text::unreadable;
 use crate::i18n::import::ImportText;
-use crate::i18n::{input, number, Locale};
+use crate::i18n::{Locale, input, number};
 use crate::ui::workbench::panel::files;
 
 /// The number of files that are read at the same time.

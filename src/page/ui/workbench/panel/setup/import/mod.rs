@@ -8,16 +8,16 @@ mod text;
 use std::rc::Rc;
 
 use chosen::{Item, Progress};
-use lockstep_import::{import_sources, Question, Source, UnknownTopic};
+use lockstep_import::{Question, Source, UnknownTopic, import_sources};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::field::Field;
-use crate::i18n::import::ImportText;
 use crate::i18n::Locale;
+use crate::i18n::import::ImportText;
 use crate::state::job::text::ToolsText;
 use crate::ui::dialog::use_dialog;
-use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::icon::{Icon, icon, sized};
 use crate::ui::workbench::panel::prose;
 
 /// The user's input.

@@ -3,10 +3,10 @@
 use lockstep_import::{Check, Doubt, Entry, Import, Review, Source, Status, Verdict};
 use yew::prelude::*;
 
+use crate::i18n::Locale;
 use crate::i18n::import::ImportText;
 use crate::i18n::review::ReviewText;
-use crate::i18n::Locale;
-use crate::ui::icon::{sized, Icon};
+use crate::ui::icon::{Icon, sized};
 use crate::ui::workbench::panel::prose;
 
 /// The most entries of a list, and the most reviews, that are drawn.
