@@ -32,6 +32,10 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - name: Trust the checkout, which belongs to another user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install the pinned Rust toolchain

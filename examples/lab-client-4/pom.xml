@@ -5,7 +5,7 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- After a change, check that the servers still listen only on 127.0.0.1. -->
     <servers.version>5.3.3</servers.version>
@@ -35,7 +35,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -44,10 +44,15 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>17</version>
-                  <message>This lab needs JDK 17 or later, but Maven runs on Java ${java.version}. Install a newer JDK, and set JAVA_HOME to its folder.
-本实验需要 JDK 17 或更高版本，但 Maven 运行在 Java ${java.version} 上。请安装较新的 JDK，并把 JAVA_HOME 设为它的目录。</message>
+                  <version>25</version>
+                  <message>This lab needs JDK 25 or later, but Maven runs on Java ${java.version}. Install a newer JDK, and set JAVA_HOME to its folder.
+本实验需要 JDK 25 或更高版本，但 Maven 运行在 Java ${java.version} 上。请安装较新的 JDK，并把 JAVA_HOME 设为它的目录。</message>
                 </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>This lab needs Maven 3.10 or later, but this is ${maven.version}. Install a newer Maven.
+本实验需要 Maven 3.10 或更高版本，但当前版本是 ${maven.version}。请安装较新的 Maven。</message>
+                </requireMavenVersion>
               </rules>
             </configuration>
           </execution>
@@ -55,11 +60,11 @@
       </plugin>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.13.0</version>
+        <version>3.16.0</version>
         <configuration>
           <proc>none</proc>
           <compilerArgs>
@@ -71,7 +76,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <configuration>
           <mainClass>lab.Main</mainClass>
           <systemProperties>

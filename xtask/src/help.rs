@@ -212,7 +212,7 @@ Usage: cargo xtask real-broker [--release VERSION]... [--runs N] [--out DIR] [FI
 
 Gets RocketMQ through Maven, starts a cluster in a network namespace that has only
 loopback, runs the scenario files with the Java clients and writes their recordings.
-Without files, repeats every existing recording. Needs Linux, JDK 17 and Maven.
+Without files, repeats every existing recording. Needs Linux, JDK 25 and Maven.
 
   --release VERSION  4.9.7, 5.3.3 or 5.5.0; may be repeated (default: all three)
   --runs N           runs of each scenario (default 3)

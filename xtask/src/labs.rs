@@ -11,7 +11,7 @@ use zip::{CompressionMethod, DateTime, System, ZipWriter};
 use crate::{Error, Result, paths};
 
 /// The files and folders that belong to a project. Build output and editor settings do not.
-const PARTS: [&str; 4] = ["README.md", "pom.xml", "setup.sh", "src"];
+const PARTS: [&str; 5] = [".mvn", "README.md", "pom.xml", "setup.sh", "src"];
 
 /// The contents of a project's files, by their path in it.
 pub(crate) type Files = BTreeMap<String, String>;

@@ -8,7 +8,7 @@ use hmac_sha256::Hash;
 use crate::process::Process;
 use crate::{Result, paths};
 
-const GOAL: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:build-classpath";
+const GOAL: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
 const DIGEST_BYTES: usize = 8;
 
 /// Returns the class path of the project in a directory. `name` labels the log.

@@ -12,6 +12,9 @@ pub(crate) const WASM_SPLIT: &str = "0.2.4";
 /// Oldest binaryen release whose native `wasm-opt` is used instead of the one from npm.
 pub(crate) const WASM_OPT_NATIVE_MIN: u32 = 121;
 
+/// The Java release that the labs require.
+pub(crate) const JAVA: &str = "25";
+
 /// Oldest supported major version of Node.js.
 pub(crate) const NODE_MIN: u32 = 26;
 

@@ -38,7 +38,7 @@ pub(super) fn check_requirements() -> Result {
         if paths::which(program)?.is_none() {
             return Err(Error(format!(
                 "`{program}` is not on PATH; real-broker needs Linux with util-linux and iproute2, \
-                 JDK 17 and Maven"
+                 JDK 25 and Maven"
             )));
         }
     }

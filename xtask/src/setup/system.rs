@@ -19,7 +19,7 @@ const FIREFOX_PACKAGE: &str = "firefox-esr";
 /// WebKitGTK has no headless mode, so it needs a virtual X server.
 const WEBKIT_PACKAGES: [&str; 2] = ["webkit2gtk-driver", "xvfb"];
 
-const JAVA_PACKAGES: [&str; 2] = ["default-jdk-headless", "maven"];
+const JAVA_PACKAGES: [&str; 2] = ["openjdk-25-jdk-headless", "maven"];
 
 /// Checks that npm and a recent Node.js are installed. Set-up never installs them.
 pub(crate) fn node() -> Result {
@@ -86,15 +86,16 @@ pub(super) fn firefox(permission: Permission) -> Result {
     })
 }
 
-/// Ensures that a JDK and Maven are installed.
+/// Ensures that a recent JDK and Maven are installed.
 pub(super) fn java(permission: Permission) -> Result {
-    if paths::which("javac")?.is_some() && paths::which("mvn")?.is_some() {
+    let javac = Process::new("javac")?.args(["--release", versions::JAVA, "--version"]);
+    if javac.capture().success && paths::which("mvn")?.is_some() {
         report_ready("a JDK and Maven");
         return Ok(());
     }
     install_required("a JDK and Maven", &JAVA_PACKAGES, permission, |detail| {
         Error(format!(
-            "`cargo xtask test --rest` needs JDK 17 or later and Maven. Install them, and try \
+            "`cargo xtask test --rest` needs JDK 25 or later and Maven. Install them, and try \
              again.{detail}"
         ))
     })

@@ -6,13 +6,12 @@ use std::path::Path;
 use super::counts::{Counts, Runner};
 use crate::labs::Lab;
 use crate::process::Process;
-use crate::{Error, Result, maven, paths, setup};
+use crate::{Error, Result, maven, paths, setup, versions};
 
 /// A slow native test writes the Code pane's files to `ARTIFACT/VERSION` in this folder.
 const GENERATED: &str = "target/java/generated";
 
-/// The oldest Java that the labs' READMEs and the generated files name.
-const JAVA_OF_LABS: &str = "17";
+/// The oldest Java that the generated files name. People paste them into existing applications.
 const JAVA_OF_GENERATED: &str = "11";
 
 /// Compiles each lab with its own dependencies, and each generated file with the one that it names.
@@ -22,7 +21,7 @@ pub(super) fn compile() -> Result<Counts> {
     let mut counts = Counts::default();
     for lab in Lab::ALL {
         let class_path = maven::class_path(lab.name(), &lab.folder(), &[])?;
-        counts += javac(&lab.folder().join("src/main/java/lab"), &class_path, JAVA_OF_LABS)?;
+        counts += javac(&lab.folder().join("src/main/java/lab"), &class_path, versions::JAVA)?;
     }
 
     let generated = paths::root().join(GENERATED);

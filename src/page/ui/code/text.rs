@@ -14,7 +14,7 @@ catalogue! {
         classic = "Java, 4.x client API", "Java，4.x 客户端 API";
         grpc = "Java, 5.x gRPC client", "Java，5.x gRPC 客户端";
         lab = "Lab project", "实验项目";
-        lab_hint = "A Maven project that plays core lesson 1 on a real RocketMQ. It needs JDK 17.", "在真实的 RocketMQ 上运行核心课程第 1 课的 Maven 项目，需要 JDK 17。";
+        lab_hint = "A Maven project that plays core lesson 1 on a real RocketMQ. It needs JDK 25.", "在真实的 RocketMQ 上运行核心课程第 1 课的 Maven 项目，需要 JDK 25。";
         before = "Show before", "查看修改前";
         after = "Show after", "查看修改后";
         was = "The code before the change.", "修改前的代码。";

@@ -61,7 +61,7 @@ fn require_isolation() -> Result {
 fn old_jdk(lab: Lab) -> Result {
     let outcome = Run::start(lab, &["-Djava.version=11.0.2"])?.finish()?;
 
-    let message = ["needs JDK 17 or later, but Maven runs on Java 11.0.2", "set JAVA_HOME"];
+    let message = ["needs JDK 25 or later, but Maven runs on Java 11.0.2", "set JAVA_HOME"];
     expect("an old JDK is reported", &outcome, EXIT_MAVEN_FAILURE, &message)
 }
 

@@ -6,10 +6,12 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.apache.commons.io.output.TeeOutputStream;
 import org.apache.commons.lang3.reflect.FieldUtils;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.BrokerStartup;
+import org.apache.rocketmq.namesrv.NamesrvController;
 import org.apache.rocketmq.namesrv.NamesrvStartup;
 import org.apache.rocketmq.store.ha.DefaultHAService;
 import org.apache.rocketmq.tools.command.MQAdminStartup;
@@ -24,6 +26,8 @@ public final class Servers {
   /** On a busy machine, a command can time out. */
   private static final int MQADMIN_ATTEMPTS = 3;
 
+  private static final Duration REGISTER_PAUSE = Duration.ofMillis(100);
+
   private Servers() {}
 
   /** The arguments are the first port and the path of setup.sh. */
@@ -32,8 +36,8 @@ public final class Servers {
 
     try {
       var ports = new Ports(Integer.parseInt(args[0]));
-      startNameServer(ports);
-      startBroker(ports);
+      NamesrvController nameServer = startNameServer(ports);
+      register(startBroker(ports), nameServer);
       runSetup(Path.of(args[1]), ports);
       Client.startProxy(ports);
       write(READY_FILE, "");
@@ -58,15 +62,15 @@ public final class Servers {
     Runtime.getRuntime().halt(0);
   }
 
-  private static void startNameServer(Ports ports) throws IOException {
+  private static NamesrvController startNameServer(Ports ports) throws IOException {
     String config = write("namesrv.conf", """
         bindAddress=127.0.0.1
         listenPort=%s
         """.formatted(ports.nameServer()));
-    NamesrvStartup.main0(new String[] {"-c", config});
+    return NamesrvStartup.main0(new String[] {"-c", config});
   }
 
-  private static void startBroker(Ports ports) throws Exception {
+  private static BrokerController startBroker(Ports ports) throws Exception {
     // The last four settings shrink files whose default sizes add up to more than 1 GB.
     String config = write("broker.conf", """
         brokerName=broker
@@ -88,7 +92,16 @@ public final class Servers {
       public void start() {}
     };
     FieldUtils.writeField(broker.getMessageStore(), "haService", noReplication, true);
-    BrokerStartup.start(broker);
+    return BrokerStartup.start(broker);
+  }
+
+  /** A broker that starts before it has reached the name server registers only 10 s later. */
+  private static void register(BrokerController broker, NamesrvController nameServer)
+      throws InterruptedException {
+    while (nameServer.getRouteInfoManager().getAllClusterInfo().getBrokerAddrTable().isEmpty()) {
+      Thread.sleep(REGISTER_PAUSE);
+      broker.registerBrokerAll(true, false, true);
+    }
   }
 
   /** Runs the mqadmin lines of the script without a shell, which Windows does not have. */

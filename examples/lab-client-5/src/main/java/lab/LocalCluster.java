@@ -56,6 +56,8 @@ final class LocalCluster {
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx1g",
         "-XX:TieredStopAtLevel=1",
+        "--enable-native-access=ALL-UNNAMED",
+        "--sun-misc-unsafe-memory-access=allow",
         "-Duser.home=" + home,
         "lab.Servers",
         String.valueOf(ports.first()),
