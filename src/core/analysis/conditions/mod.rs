@@ -94,10 +94,7 @@ impl<'a> Table<'a> {
 
         let subscriptions = subscriptions(world, group);
         let is_read = |message: &Message| {
-            subscriptions.iter().any(|one| {
-                one.topic == message.topic
-                    && (one.tags.is_empty() || one.tags.contains(&message.tag))
-            })
+            subscriptions.iter().any(|one| one.matches(message.topic, message.tag))
         };
 
         let mut checked = Vec::new();

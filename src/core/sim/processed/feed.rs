@@ -14,6 +14,7 @@ use crate::world::World;
 use super::Mark;
 use super::order_key::{Placement, Stream, StreamOrder};
 use super::reader::{Known, Moved, Reader, ReaderId};
+use super::readers::Readers;
 use super::subscriptions::{Subscriptions, matches};
 
 /// A message that has been stored in its topic.
@@ -47,7 +48,7 @@ pub(super) struct Source<'a> {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Feed {
-    pub(super) readers: Vec<Reader>,
+    pub(super) readers: Readers,
     subscriptions: Subscriptions,
     orders: BTreeMap<Stream, StreamOrder>,
     /// By message id.
@@ -68,10 +69,6 @@ pub(super) struct Feed {
 }
 
 impl Feed {
-    pub(crate) fn readers(&self) -> &[Reader] {
-        &self.readers
-    }
-
     /// Takes the subscriptions from the world, for a run whose journal is not known.
     pub(super) fn adopt_subscriptions(&mut self, world: &World, event: u32) {
         let names = &world.shared.names;
@@ -167,10 +164,8 @@ impl Feed {
             Fact::DeadLettered { group, msg, .. }
             | Fact::MessageScheduled { msg, dead_for: Some(group), .. } => {
                 // In broadcasting mode, it is the dead letter of each consumer that has given up.
-                for reader in
-                    self.readers.iter_mut().filter(|of| of.id.0 == group && of.id.1.is_some())
-                {
-                    if reader.has_failed(msg) {
+                for reader in self.readers.of_group_mut(group) {
+                    if reader.id.1.is_some() && reader.has_failed(msg) {
                         reader.dead_letter(record, msg);
                     }
                 }
@@ -304,11 +299,7 @@ impl Feed {
     }
 
     fn reader(&mut self, id: ReaderId) -> &mut Reader {
-        let index = self.readers.iter().position(|reader| reader.id == id).unwrap_or_else(|| {
-            self.readers.push(Reader::new(id));
-            self.readers.len() - 1
-        });
-        &mut self.readers[index]
+        self.readers.get_or_insert(id)
     }
 
     pub(super) fn known(&self, msg: MsgId) -> Option<Known> {
@@ -333,7 +324,7 @@ impl Feed {
 
     /// Recounts the backlog of each reader whose subscriptions have changed.
     fn resubscribe(&mut self, world: &World, event: u32) {
-        for reader in &mut self.readers {
+        for reader in self.readers.iter_mut() {
             let subscriptions = self.subscriptions.of(reader.id);
             if subscriptions == reader.subscriptions {
                 continue;
@@ -381,7 +372,7 @@ impl Feed {
         let is_late = is_new && self.register(world, msg, queue);
         let Some(Some(stored)) = self.stored.get_mut(msg.index()) else { return };
         stored.copies.push(copy);
-        for reader in &mut self.readers {
+        for reader in self.readers.iter_mut() {
             if matches(&reader.subscriptions, queue.topic, message.tag) {
                 reader.admit(record.event, stored.known);
                 reader.expect(queue, offset, msg);
@@ -404,7 +395,7 @@ impl Feed {
         let stream = (world.shared.names.order_of(message.series), message.topic);
         let key = self.orders.entry(stream).or_default().unstored(msg, message);
         let known = Known { stream, key, has_message_group: false, original: msg };
-        for reader in &mut self.readers {
+        for reader in self.readers.iter_mut() {
             if matches(&reader.subscriptions, message.topic, message.tag) {
                 reader.admit(record.event, known);
                 reader.miss(record, msg);
@@ -423,7 +414,7 @@ impl Feed {
         let Some(Some(stored)) = self.stored.get_mut(msg.index()) else { return };
         let ((queue, offset), tag) = (copy, world.shared.message(msg).tag);
         stored.copies.retain(|other| *other != copy);
-        for reader in &mut self.readers {
+        for reader in self.readers.iter_mut() {
             let id = reader.id;
             let is_retry = |queue| retry_group(world, queue) == Some(id.0);
             let reads = |queue: MessageQueue| {

@@ -39,7 +39,7 @@ impl LiveOutcomes {
         let feed = &mut self.0.state;
         feed.observe(Source { world, journal, facts: None, violations }, record);
         let (id, msg) = feed.completed.take()?;
-        let reader = feed.readers().iter().find(|reader| reader.id == id)?;
+        let reader = feed.readers.get(id)?;
         let message = world.shared.message(msg);
         let stream = (world.shared.names.order_of(message.series), message.topic);
         let entries = &reader.log(stream)?.entries;

@@ -29,6 +29,7 @@ mod live;
 mod order_key;
 mod queues;
 mod reader;
+mod readers;
 mod row_log;
 mod subscriptions;
 mod tally;
@@ -204,7 +205,7 @@ impl Processed {
     /// Returns the violations of the sending order in the facts read, by event. A consumer group has
     /// one if, and only if, its rows count any [`Disorder`].
     pub fn order_violations(&self) -> Vec<Violation> {
-        let readers = self.state.readers().iter();
+        let readers = self.state.readers.iter();
         let mut all: Vec<_> = readers.flat_map(|reader| &reader.violations).copied().collect();
         all.order_by_key(|violation| violation.event);
         all
@@ -217,7 +218,7 @@ impl Processed {
 
     /// Iterates over the queues of each consumer group and each broadcasting consumer.
     pub fn queues(&self) -> impl Iterator<Item = (ReaderId, &Queues)> {
-        self.state.readers().iter().map(|reader| (reader.id, &reader.queues))
+        self.state.readers.iter().map(|reader| (reader.id, &reader.queues))
     }
 
     /// Returns the rows of a consumer group in the state `world`, by series, topic and consumer.
@@ -246,12 +247,12 @@ impl Processed {
     }
 
     fn reader(&self, group: GroupId, row: &Row) -> Option<&Reader> {
-        self.state.readers().iter().find(|reader| reader.id == (group, row.consumer))
+        self.state.readers.get((group, row.consumer))
     }
 
     /// Returns the readers of a consumer group that have rows.
     fn shown_readers(&self, world: &World, group: GroupId) -> Vec<&Reader> {
-        let own = || self.state.readers().iter().filter(|reader| reader.id.0 == group);
+        let own = || self.state.readers.of_group(group).iter();
         let has_started = |reader: &&Reader| reader.started.is_some_and(|at| at <= world.event());
         // Until a consumer starts, the rows of the group as a whole hold its backlog.
         let is_idle = !own().any(|reader| has_started(&reader));

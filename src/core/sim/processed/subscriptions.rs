@@ -69,7 +69,7 @@ impl Subscriptions {
 
 /// Whether a message with this tag in this topic matches one of the subscriptions.
 pub(super) fn matches(all: &[Subscribed], topic: TopicId, tag: u16) -> bool {
-    all.iter().any(|one| one.topic == topic && (one.tags.is_empty() || one.tags.contains(&tag)))
+    all.iter().any(|one| one.matches(topic, tag))
 }
 
 fn resolve(names: &Names, all: &[Subscription]) -> Vec<Subscribed> {

@@ -530,3 +530,10 @@ pub struct Subscribed {
     /// Tag numbers; empty = all.
     pub tags: Vec<u16>,
 }
+
+impl Subscribed {
+    /// Whether it covers a message with this tag in this topic.
+    pub fn matches(&self, topic: TopicId, tag: u16) -> bool {
+        self.topic == topic && (self.tags.is_empty() || self.tags.contains(&tag))
+    }
+}

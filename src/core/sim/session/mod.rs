@@ -2,7 +2,7 @@
 //! run; snapshots only speed up seeking.
 
 #[cfg(test)]
-mod scaling_tests;
+pub(crate) mod scaling_tests;
 mod snapshots;
 
 use std::rc::Rc;
@@ -25,6 +25,9 @@ pub const MAX_SNAPSHOTS: usize = 256;
 /// Memory budget of a run's snapshots, in bytes. Exceeding it has the same effect as exceeding
 /// [`MAX_SNAPSHOTS`].
 pub const MAX_SNAPSHOT_BYTES: usize = 64 * 1024 * 1024;
+/// Maximum size of a snapshot for each event of the interval. A larger state is copied less often,
+/// so that snapshots add a bounded cost to each event.
+pub const MAX_SNAPSHOT_BYTES_PER_EVENT: usize = 512;
 /// Distance, in events, between a backward step and the extra snapshot taken for further steps.
 const REWIND_MARGIN_EVENTS: u32 = 64;
 /// Default limit on the number of events in a run.

@@ -1,6 +1,6 @@
 //! Work and snapshot memory in runs with many queues, consumers or message groups.
 
-use super::{MAX_SNAPSHOT_BYTES, Session};
+use super::{MAX_SNAPSHOT_BYTES, MAX_SNAPSHOT_BYTES_PER_EVENT, Session};
 use crate::base::ids::Ms;
 use crate::base::listener::{ListenerKind, Outcome};
 use crate::base::work::steps_of;
@@ -43,6 +43,23 @@ fn classic_consumers(count: u32) -> Vec<(Ms, Command)> {
     let start =
         |n| Command::StartConsumer { name: format!("c{n}"), group: "G".into(), threads: None };
     (0..count).map(|n| (0, start(n))).collect()
+}
+
+/// Runs 100 consumer groups with one consumer each.
+pub(crate) fn run_with_many_groups() -> Session {
+    let with_consumer = |n| {
+        let group = format!("G{n}");
+        let subscriptions = vec![Subscription { topic: "T".into(), tags: Vec::new() }];
+        let listener = ListenerKind::Orderly;
+        [
+            (0, Command::CreateGroup { name: group.as_str().into(), subscriptions, listener }),
+            (0, Command::StartConsumer { name: format!("c{n}"), group, threads: None }),
+        ]
+    };
+    let commands = (0..100).flat_map(with_consumer).chain([load(40, 2)]).collect();
+    let mut session = session(Blocking::Queue, 4, commands);
+    session.run_until(30_000);
+    session
 }
 
 fn load(count: u32, groups: u32) -> (Ms, Command) {
@@ -95,6 +112,13 @@ fn adding_a_message_group_does_not_search_the_others() {
     let steps = steps_of(|| session.run_until(5_000));
     assert_eq!(session.world().shared.names.series.len(), 10_000);
     assert!(steps <= 10_000, "{steps} comparisons");
+}
+
+#[test]
+fn snapshots_copy_a_bounded_number_of_bytes_per_event() {
+    let session = run_with_many_groups();
+    let bytes = session.snapshots.bytes() / session.event() as usize;
+    assert!((1..=MAX_SNAPSHOT_BYTES_PER_EVENT).contains(&bytes), "{bytes} bytes per event");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The snapshots of a run, limited in number and in memory.
 
-use super::{MAX_SNAPSHOT_BYTES, MAX_SNAPSHOTS, SNAPSHOT_INTERVAL};
+use super::{MAX_SNAPSHOT_BYTES, MAX_SNAPSHOT_BYTES_PER_EVENT, MAX_SNAPSHOTS, SNAPSHOT_INTERVAL};
 use crate::world::World;
 
 /// States at regular intervals, oldest first. The first is the state before any event.
@@ -25,7 +25,10 @@ impl Snapshots {
 
     fn take(&mut self, world: &World) {
         let bytes = world.clone_bytes();
-        while self.worlds.len() >= MAX_SNAPSHOTS || self.bytes() + bytes > MAX_SNAPSHOT_BYTES {
+        while self.worlds.len() >= MAX_SNAPSHOTS
+            || self.bytes() + bytes > MAX_SNAPSHOT_BYTES
+            || bytes / MAX_SNAPSHOT_BYTES_PER_EVENT > self.interval as usize
+        {
             let Some(interval) = self.interval.checked_mul(2) else { return };
             self.interval = interval;
             self.worlds.retain(|(world, _)| world.event().is_multiple_of(interval));

@@ -7,7 +7,8 @@ use lockstep_scenario::load;
 use lockstep_sim::monitor::tracker::MAX_BREACHES;
 use lockstep_sim::protocol::command::{MAX_BODY_BYTES, MAX_TIME_MS, Refusal};
 use lockstep_sim::session::{
-    MAX_EVENTS, MAX_FACTS, MAX_SCHEDULED_EVENTS, MAX_SNAPSHOT_BYTES, MAX_SNAPSHOTS,
+    MAX_EVENTS, MAX_FACTS, MAX_SCHEDULED_EVENTS, MAX_SNAPSHOT_BYTES, MAX_SNAPSHOT_BYTES_PER_EVENT,
+    MAX_SNAPSHOTS,
 };
 use lockstep_sim::world::capacity::Capacity;
 
@@ -33,6 +34,7 @@ fn constant(row: &str) -> Option<u64> {
         "Message body" => MAX_BODY_BYTES.into(),
         "Snapshots" => MAX_SNAPSHOTS as u64,
         "Memory of snapshots" => MAX_SNAPSHOT_BYTES as u64 >> 20,
+        "Size of a snapshot, for each event since the last" => MAX_SNAPSHOT_BYTES_PER_EVENT as u64,
         "Guarantee violations kept" => MAX_BREACHES as u64,
         "Events simulated to verify a fix" => MAX_BRANCH_EVENTS.into(),
         // This crate cannot depend on the page.
@@ -113,5 +115,5 @@ fn every_row_gives_the_enforced_limit() {
             capacities += 1;
         }
     }
-    assert_eq!((rows, capacities), (28, 6), "a row is missing");
+    assert_eq!((rows, capacities), (29, 6), "a row is missing");
 }

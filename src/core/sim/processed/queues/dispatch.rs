@@ -49,7 +49,13 @@ impl Dispatcher {
                 | Fact::BrokerStarted { .. }
         );
 
-        for reader in &mut feed.readers {
+        if concerns_all || matches!(fact, Fact::MessageStored { .. }) {
+            feed.readers.mark_all();
+        } else if let Some((group, _)) = concerned {
+            feed.readers.mark(group);
+        }
+
+        for reader in feed.readers.take_changed() {
             // A broadcasting group as a whole sees the facts of all its consumers.
             let (group, consumer) = reader.id;
             let is_own =
