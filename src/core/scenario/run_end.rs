@@ -136,6 +136,9 @@ impl Activity {
                 | PopFact::AttemptFailed { next_ms: due_ms, .. },
             ) => due_ms,
 
+            // A consumer commits the offset of an empty queue only after its first long poll.
+            Fact::OffsetCommitted { offset: 0, .. } => return,
+
             // Every consumer reads a retry topic from its second rebalance on, even an empty one.
             Fact::QueueAdded { queue, .. } | Fact::OffsetCommitted { queue, .. }
                 if world.shared.names.topics[queue.topic.index()].usage == TopicUse::User =>

@@ -70,6 +70,9 @@ fn delays_slow_calls_and_invisible_times_play_out() {
 fn a_run_at_rest_ends_10_seconds_after_its_last_statement() {
     assert_eq!(end_ms("at 2s p1 sends A1 A2 A3"), 12_000);
     assert_eq!(end_ms(&format!("{CRASH}run until 30s")), 30_000);
+
+    let with_empty_queue = SHOP.replace("1 queue", "2 queues") + "at 2s p1 sends A1 A2 A3";
+    assert_eq!(lockstep_scenario::load(&with_empty_queue).unwrap().until_ms, 12_000);
 }
 
 #[test]
