@@ -23,6 +23,7 @@ crate::catalogue! {
         not_broken = "No ordering violation occurred.", "未出现乱序。";
     }
     with {
+        not_in(label: &str, group: &str) = "The event never occurred for {label} in {group}, which subscribes to it. To test only one consumer group, add `in GROUP`. Last related events:", "{group} 订阅了 {label}，但该事件从未在其中发生。如果只检查一个消费组，请加上 `in GROUP`。最近的相关事件：";
         times(count: u32) = "The event occurred {count} ‹time|times›.", "该事件发生了 {count} 次。";
         messages(count: u32) = "{count} ‹message|messages› matched the condition.", "有 {count} 条消息符合该条件。";
         sequence(labels: &str) = "The actual order was {labels}.", "实际顺序为 {labels}。";
@@ -59,6 +60,10 @@ pub fn instead(speaker: &Speaker<'_>, instead: &Instead, facts: usize) -> Option
         Instead::Facts => texts.did_not().to_owned(),
         Instead::Never if facts > 0 => texts.never().to_owned(),
         Instead::Never => texts.did_not().to_owned(),
+        Instead::NotIn(msg, group) => {
+            let shared = &speaker.world.shared;
+            texts.not_in(&shared.label(*msg).to_string(), &shared.group(*group).name)
+        }
         Instead::Times(1) => texts.once().to_owned(),
         Instead::Times(count) => texts.times(*count),
         Instead::Messages(1) => texts.one_message().to_owned(),

@@ -148,3 +148,20 @@ fn a_warning_about_a_right_result_fails_only_with_strict() {
     assert_contains(&folder.run("check a.scn").exits(0).err, "`refunded`");
     folder.run("check --strict a.scn").exits(1);
 }
+
+#[test]
+fn one_consumer_group_does_not_meet_every_message_for_another() {
+    let check = |lines: &str, expectation: &str| {
+        let source =
+            format!("{SHOP}group audit reads orders{lines}\n{SENDS}expect {expectation}\n");
+        Folder::new(&[("a.scn", &source)]).run("check a.scn")
+    };
+
+    let stopped = " orderly\nconsumer c2 in audit\nat 1s c2 crashes";
+    assert_contains(&check(stopped, "every message handled").exits(1).out, "for A1 in audit");
+    check(stopped, "every message handled once").exits(1);
+    check(stopped, "every message handled in billing").exits(0);
+    check(stopped, "every message stored once").exits(0);
+
+    check(" orderly\nconsumer c2 in audit", "every message handled twice").exits(0);
+}

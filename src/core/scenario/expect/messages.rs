@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::participants::participants;
 
@@ -40,7 +40,7 @@ pub(super) fn messages(
     }
     let judge = |indices: &[usize]| window.judge(evidence, indices, times);
     match who {
-        Who::Every => every(evidence, &by_message, judge),
+        Who::Every => every(evidence, &by_message, event, (window, times)),
         Who::None => none(evidence, &by_message, judge),
         Who::Count(count) => counted(evidence, &by_message, *count, judge, window),
         Who::Each(_) => Evaluation::new(State::Holds, Instead::Facts, Vec::new()),
@@ -103,7 +103,8 @@ fn failed(
 fn every(
     evidence: &Lookup<'_>,
     by_message: &BTreeMap<MsgId, Vec<usize>>,
-    judge: impl Fn(&[usize]) -> State,
+    event: Event<'_>,
+    (window, times): (Window, Option<Times>),
 ) -> Evaluation {
     // The sends of one label count together, as in a condition that names it.
     let all = &evidence.world.shared.messages;
@@ -118,14 +119,21 @@ fn every(
     let mut open = !evidence.ended || by_label.is_empty();
     for (msg, mut indices) in by_label {
         indices.order();
-        match judge(&indices) {
-            State::Holds => {}
-            State::Open => open = true,
-            State::Fails => {
-                let own = BTreeMap::from([(msg, evidence.world.shared.label(msg))]);
-                let instead = if indices.is_empty() { Instead::Never } else { Instead::Facts };
-                let near = if indices.is_empty() { evidence.last_about(&own, 3) } else { indices };
-                return Evaluation::new(State::Fails, instead, near);
+
+        // A count is the sum over the consumer groups, each of which needs a share.
+        let share = times.map(|times| Times { min: times.min.min(1), max: None });
+        let groups = by_subscriber(evidence, msg, event, &indices).into_iter();
+        let parts = groups.map(|(group, own)| (own, share, Instead::NotIn(msg, group)));
+
+        for (indices, times, never) in parts.chain([(indices, times, Instead::Never)]) {
+            match window.judge(evidence, &indices, times) {
+                State::Holds => {}
+                State::Open => open = true,
+                State::Fails if indices.is_empty() => {
+                    let own = BTreeMap::from([(msg, evidence.world.shared.label(msg))]);
+                    return Evaluation::new(State::Fails, never, evidence.last_about(&own, 3));
+                }
+                State::Fails => return Evaluation::new(State::Fails, Instead::Facts, indices),
             }
         }
     }
@@ -135,6 +143,42 @@ fn every(
         (true, false) => State::Open,
     };
     Evaluation::new(state, Instead::Messages(by_message.len() as u32), Vec::new())
+}
+
+/// Splits the consumption of a message by consumer group, if several subscribe to it and the
+/// condition names none.
+fn by_subscriber(
+    evidence: &Lookup<'_>,
+    msg: MsgId,
+    (event, filter): Event<'_>,
+    indices: &[usize],
+) -> BTreeMap<GroupId, Vec<usize>> {
+    let is_consumption = matches!(
+        event,
+        MessageEvent::Delivered | MessageEvent::Handled | MessageEvent::Acknowledged
+    );
+    if !is_consumption || filter.group.is_some() || filter.client.is_some() {
+        return BTreeMap::new();
+    }
+
+    let shared = &evidence.world.shared;
+    let message = shared.message(msg);
+    let groups = (0..).map(GroupId).zip(shared.names.groups.iter());
+    let subscribers = groups.filter(|(_, group)| {
+        group.subscriptions.iter().any(|one| one.matches(message.topic, message.tag))
+    });
+    let mut by_group: BTreeMap<_, _> = subscribers.map(|(id, _)| (id, Vec::new())).collect();
+    if by_group.len() < 2 {
+        return BTreeMap::new();
+    }
+
+    for &index in indices {
+        let found = evidence.message_event(&evidence.facts[index].fact);
+        if let Some(own) = found.and_then(|(.., of)| by_group.get_mut(&of.group?)) {
+            own.push(index);
+        }
+    }
+    by_group
 }
 
 fn none(

@@ -11,7 +11,7 @@ mod window;
 
 pub use evidence::Evidence;
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
 use lockstep_sim::monitor::invariants::Violation;
 use lockstep_sim::protocol::command::Refusal;
 use lockstep_sim::protocol::fact::Fact;
@@ -56,6 +56,8 @@ pub enum Instead {
     Facts,
     /// The event never occurred; the cited facts are the latest about the same subject.
     Never,
+    /// Like [`Self::Never`], for a message in one of several consumer groups that subscribe to it.
+    NotIn(MsgId, GroupId),
     /// The event occurred this many times.
     Times(u32),
     /// The event occurred for this many messages.

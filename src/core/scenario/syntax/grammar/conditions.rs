@@ -58,7 +58,7 @@ pub(super) const CONDITIONS: Section = Section {
         ),
         form(
             "(every | no) message <event> {times when place}",
-            "The event occurred for every message sent, or for none.",
+            "The event occurred for every message sent, or for none. Unless a consumer or its group is named, every message must be delivered, handled or acknowledged in each consumer group that subscribes to it.",
             "",
             "every message handled before 20s",
             Make::Term(messages),
