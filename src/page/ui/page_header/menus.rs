@@ -23,12 +23,15 @@ pub(crate) struct MenuProps {
     /// The class and the contents of its button.
     pub class: &'static str,
     pub face: Html,
+    /// The text of a face that shows the current choice in place of the name.
+    #[prop_or_default]
+    pub choice: Option<&'static str>,
     pub children: Html,
 }
 
 /// A popover with its button. It closes when one of its own buttons is pressed.
 #[component]
-pub(crate) fn Menu(MenuProps { id, name, class, face, children }: &MenuProps) -> Html {
+pub(crate) fn Menu(MenuProps { id, name, class, face, choice, children }: &MenuProps) -> Html {
     let onclick = |event: MouseEvent| {
         let button = event.target_unchecked_into::<Element>().closest("button").ok().flatten();
         if let Some(popover) = button.and_then(|button| button.closest("[popover]").ok()?) {
@@ -37,8 +40,9 @@ pub(crate) fn Menu(MenuProps { id, name, class, face, children }: &MenuProps) ->
         }
     };
 
+    let label = choice.map_or_else(|| (*name).to_owned(), |choice| format!("{name}: {choice}"));
     html! {<>
-        <button class={classes!("button", *class)} popovertarget={*id} aria-label={*name}>{ face.clone() }</button>
+        <button class={classes!("button", *class)} popovertarget={*id} aria-label={label}>{ face.clone() }</button>
         <div id={*id} class="header-menu" popover="auto" role="group" aria-label={*name} {onclick}>{ children.clone() }</div>
     </>}
 }
@@ -75,7 +79,7 @@ pub(super) fn language(locale: Locale, class: &'static str, on: &Callback<Msg>) 
     let onclick = on.reform(move |_| Msg::SetLocale(locale.pick(Locale::Zh, Locale::En)));
     html! {
         <button class={classes!("button", "quiet", "locale-button", class)} {onclick} lang={locale.pick("zh-CN", "en")}
-            aria-label={locale.pick("切换到中文", "Switch to English")} title={Shell(locale).language()}>{ locale.pick("中文", "EN") }</button>
+            aria-label={locale.pick("切换到中文", "Switch to English (EN)")} title={Shell(locale).language()}>{ locale.pick("中文", "EN") }</button>
     }
 }
 

@@ -36,7 +36,7 @@ pub(super) fn switch(locale: Locale, view: &FocusView, setup: &Setup) -> Html {
     });
 
     html! {
-        <Menu id="view-menu" name={text.views()} class="view-button" face={html! { <>{ shown }{ icon(Icon::Chevron) }</> }}>
+        <Menu id="view-menu" name={text.views()} class="view-button" choice={shown} face={html! { <>{ shown }{ icon(Icon::Chevron) }</> }}>
             { for buttons }
         </Menu>
     }

@@ -59,6 +59,7 @@ pub(super) fn order_button(frame: &Frame, playground: &Playground, order: &Order
 
         // A phone has the buttons of all producers in one row.
         if super::is_phone(frame) {
+            name = format!("{}, {sender}", ManualActionText(frame.locale).send_next(&label));
             title = sender;
             message = label;
         }
@@ -66,8 +67,8 @@ pub(super) fn order_button(frame: &Frame, playground: &Playground, order: &Order
 
     html! {
         <button class={classes!("playground-send", Hue(order.hue).class())} aria-label={name.trim_end().to_owned()} onclick={send(playground, order.producer, series)}>
-            <small><span>{ title }</span>{ icon(Icon::Send) }</small>
             <b>{ message }</b>
+            <small><span>{ title }</span>{ icon(Icon::Send) }</small>
         </button>
     }
 }
