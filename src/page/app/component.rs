@@ -99,6 +99,8 @@ pub(super) struct Root {
     pub(super) startup: StartupPhase,
     /// False until the first [`Msg::Follow`].
     pub(super) has_read_link: bool,
+    /// Whether the scenario was opened by a reload or Back, rather than by a link or a choice.
+    pub(super) is_reopened: bool,
 }
 
 fn window() -> web_sys::Window {
@@ -189,6 +191,7 @@ impl Component for Root {
             real_ms: 0.0,
             startup: StartupPhase::default(),
             has_read_link: false,
+            is_reopened: false,
         };
         root.update_focus_view(false);
         root

@@ -137,6 +137,11 @@ impl Link {
         !is_embedded() && Self::written().trim_start_matches('#') == SUMMARY
     }
 
+    /// Whether this tab has written the address.
+    pub(super) fn is_own_entry() -> bool {
+        Self::of_page().is_some_and(|link| matches!(link.at, Some(Start::Stood(_))))
+    }
+
     /// Whether the page's URL names the playground's own scenario, a challenge or a ready question.
     pub(super) fn names_playground() -> bool {
         Self::written().trim_start_matches('#') == PLAYGROUND

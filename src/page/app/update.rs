@@ -330,6 +330,7 @@ impl Root {
         let replaced = self.play.text();
         self.play.open(Rc::new(scenario));
         self.reset_view(replaced);
+        self.is_reopened = matches!(at, Some(Start::Stood(_)));
 
         match at {
             Some(Start::Instant(at_ms)) => {

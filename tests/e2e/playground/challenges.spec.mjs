@@ -45,6 +45,29 @@ test('a challenge from the course page has hints and a takeaway, and stays solve
   await expect(page.getByRole('link', { name: /Bill one order twice/ }).getByRole('img', { name: 'solved' })).toBeVisible();
 });
 
+test("a solution counts after a reload, but not in someone else's link", async ({ page, context }) => {
+  await page.goto('./#challenge=3');
+  await button(page, 'Crash c1').click();
+  await expect(goal(page)).toContainText('On track');
+  await expect(page).toHaveURL(/c1%20crashes/);
+  const onTrack = page.url();
+  await page.reload();
+  await skipToGoal(page);
+
+  for (const link of [onTrack, page.url()]) {
+    const other = await context.newPage();
+    // The playground's code arrives only after the page has written the address.
+    await other.route('**/*_chunk.wasm', async (route) => {
+      await other.waitForFunction(() => history.state !== null);
+      await route.continue();
+    }, { times: 1 });
+    await other.goto(link);
+    await expect(goal(other)).toContainText('Only your own changes count');
+    await other.reload();
+    await expect(goal(other)).toContainText('Only your own changes count');
+  }
+});
+
 test("a phone reaches the producer's settings", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#challenge=6');

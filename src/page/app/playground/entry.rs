@@ -157,7 +157,12 @@ impl Root {
                 None if *script == *NEW_SHOP => STARTER_READY_MS,
                 None => self.play.now(),
             };
+            // A tab that was stored without a record has its user's attempt only in the address.
+            let is_own = self.is_reopened && !SavedRun::is_in_tab();
             self.begin_playground(Version { text: script, at_ms: Some(at_ms) }, origin);
+            if is_own {
+                self.control(|controller, _| controller.accept_as_own(text));
+            }
         }
         if !self.play.is_playground() {
             self.save_position();
@@ -173,8 +178,7 @@ impl Root {
         let (text, scenario) = (self.play.text(), self.play.scenario());
         let has_same_title = |other: &str| title_of(other) == title_of(&text);
         if self.is_challenge() {
-            let is_revisit =
-                Link::of_page().is_some_and(|link| matches!(link.at, Some(Start::Stood(_))));
+            let is_revisit = Link::is_own_entry();
             let own = read_for_tab(OWN_CHALLENGE).filter(|own| is_revisit && !own.is_empty());
             let own = own.filter(|own| Challenge::is_attempt_at(own, &text)).map(Rc::from);
             return Challenge::original_of(&text).map(Rc::from).or(own).unwrap_or(text);

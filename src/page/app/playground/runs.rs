@@ -40,9 +40,7 @@ impl Root {
 
     /// Restores what the address lacks, if this tab has shown its run before.
     pub(super) fn restore_playground(&mut self) -> bool {
-        let is_revisit =
-            Link::of_page().is_some_and(|link| matches!(link.at, Some(Start::Stood(_))));
-        if !is_revisit || !self.play.is_interactive() {
+        if !Link::is_own_entry() || !self.play.is_interactive() {
             return false;
         }
 

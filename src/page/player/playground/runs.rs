@@ -44,7 +44,7 @@ impl Controller {
     pub(crate) fn restore(&mut self, player: &mut Player, saved: SavedRun) {
         for (age, version) in saved.versions().enumerate() {
             if !saved.aided.contains(&age) {
-                self.experiment.authorship.accept(Rc::clone(&version.text));
+                self.accept_as_own(Rc::clone(&version.text));
             }
         }
 
@@ -55,6 +55,11 @@ impl Controller {
         if let Some(fix) = saved.fix {
             self.experiment.resume_fix(fix, &saved.run.text);
         }
+    }
+
+    /// Lets an attempt at a challenge count that was made before a reload.
+    pub(crate) fn accept_as_own(&mut self, text: Rc<str>) {
+        self.experiment.authorship.accept(text);
     }
 
     /// Returns the state that a reload needs.

@@ -75,6 +75,11 @@ impl SavedRun {
         stored.filter_map(|value| Self::parse(&value)).find(|saved| *saved.run.text == *text)
     }
 
+    /// Whether this tab has the record of any run.
+    pub(crate) fn is_in_tab() -> bool {
+        storage::read(Area::Tab, CURRENT).is_some()
+    }
+
     /// Returns the run that the user last changed, in any tab.
     pub(crate) fn last() -> Option<Self> {
         Self::parse(&storage::read(Area::Shared, LAST_RUN)?)
