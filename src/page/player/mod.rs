@@ -96,8 +96,8 @@ pub(crate) struct Player {
     passage: Option<passage::Playing>,
     pending: Option<PendingSeek>,
     /// A ready question up to its answer, or a counterexample up to its harm. Playback pauses at its
-    /// end, and repeats it.
-    excerpt: Option<Range<Ms>>,
+    /// end, and repeats it. It applies while the source is this one.
+    excerpt: Option<(Rc<str>, Range<Ms>)>,
     tour: Tour,
     /// The real time for which the tour has rested on the open scene.
     tour_rest_ms: f64,

@@ -28,7 +28,7 @@ impl Player {
         if !self.clock.playing() && self.now() >= self.until_ms() && self.passage.is_none() {
             self.seek_time(0);
         }
-        if let Some(watched) = self.excerpt.clone().filter(|period| period.end == self.now()) {
+        if let Some(watched) = self.excerpt().filter(|period| period.end == self.now()) {
             self.jump_to(watched.start);
         }
         self.restart_frame_time();
@@ -36,12 +36,17 @@ impl Player {
     }
 
     pub(crate) fn set_excerpt(&mut self, period: Range<Ms>) {
-        self.excerpt = Some(period);
+        self.excerpt = Some((self.text(), period));
+    }
+
+    fn excerpt(&self) -> Option<Range<Ms>> {
+        let (text, period) = self.excerpt.as_ref()?;
+        (*text == self.text()).then(|| period.clone())
     }
 
     /// Returns the end of the excerpt, if that is still to come.
     pub(super) fn excerpt_end_ms(&self) -> Option<Ms> {
-        Some(self.excerpt.as_ref()?.end).filter(|at_ms| *at_ms > self.now())
+        Some(self.excerpt()?.end).filter(|at_ms| *at_ms > self.now())
     }
 
     /// Lets the clock run from where it is.

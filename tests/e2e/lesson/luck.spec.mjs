@@ -74,11 +74,15 @@ at 2s p1 sends A1 A2 every 1s`;
   await showView(page, 'Results');
   await button(page, 'Play the counterexample').click();
 
-  await expect(page.locator('.diagram')).toContainText('1 out of order', { timeout: 40_000 });
+  await expect(page.locator('.diagram')).toContainText('A2 before A1', { timeout: 40_000 });
 });
 
 test('Results plays a limit of a guarantee', async ({ page }) => {
-  await openText(page, readFileSync(new URL('../../data/order/safe-push.scn', import.meta.url), 'utf8'), 0);
+  await openText(page, `topic orders FIFO 4 queues
+group billing reads orders fifo, handles in 100ms, retry-max-times 3
+producer p1
+consumer c1 in billing grpc push
+at 3s p1 sends A1 A2 A3`, 0);
   await showView(page, 'Results');
   await expect(page.getByTestId('order')).toHaveAttribute('data-verdict', 'guaranteed');
 

@@ -54,14 +54,17 @@ impl Controller {
             return Redraw::Page;
         }
 
-        player.excerpt = self.experiment.asked(&player.text()).map(|asked| asked.period.clone());
+        if let Some(asked) = self.experiment.asked(&player.text()) {
+            player.set_excerpt(asked.period.clone());
+        }
         if self.hurry_to_answer(player) {
             return Redraw::Page;
         }
 
-        // A longer run is opened again, which would cut a passage short.
+        // A longer run is opened again, which would cut a passage or an excerpt short.
         let is_endless = player.is_playground() && player.has_controls();
-        let can_extend = is_endless && player.playhead().is_none() && !is_editing;
+        let is_watched = player.playhead().is_some() || player.excerpt_end_ms().is_some();
+        let can_extend = is_endless && !is_watched && !is_editing;
         let is_extended = can_extend && self.extend_beyond(player, player.now());
 
         let redraw = self.update_report(player, real_ms);
