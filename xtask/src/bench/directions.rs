@@ -15,62 +15,23 @@ struct Direction {
     /// The smaller size.
     size: u32,
     scenario: fn(u32) -> String,
-    /// Maximum ratio of the total CPU time at the large size to that at the small size.
-    max_growth: f64,
 }
 
 impl Direction {
     /// Describes a growth of the total CPU time, if it is above the limit.
     fn miss(&self, growth: f64) -> Option<String> {
-        let Self { name, max_growth, .. } = *self;
-        if growth > max_growth {
-            Some(format!("{name}: {growth:.1} times the CPU, above {max_growth}"))
-        } else {
-            None
-        }
+        let name = self.name;
+        (growth > MAX_GROWTH)
+            .then(|| format!("{name}: {growth:.1} times the CPU, above {MAX_GROWTH}"))
     }
 }
 
-/// More consumer groups make each event of the simulation more expensive. From 10 to 100 groups,
-/// this allows for n log n, which is 20 times, and for noise. Quadratic growth is 100 times.
-const MAX_GROWTH_WITH_GROUPS: f64 = 25.0;
-
 const DIRECTIONS: [Direction; 5] = [
-    Direction {
-        name: "dead letters",
-        command: "diagnose",
-        size: 1_000,
-        scenario: dead_letters,
-        max_growth: MAX_GROWTH,
-    },
-    Direction {
-        name: "crashes",
-        command: "diagnose",
-        size: 20,
-        scenario: crashes,
-        max_growth: MAX_GROWTH,
-    },
-    Direction {
-        name: "consumer groups",
-        command: "diagnose",
-        size: 10,
-        scenario: consumer_groups,
-        max_growth: MAX_GROWTH_WITH_GROUPS,
-    },
-    Direction {
-        name: "lucky groups",
-        command: "diagnose",
-        size: 10,
-        scenario: lucky_groups,
-        max_growth: MAX_GROWTH,
-    },
-    Direction {
-        name: "expectations",
-        command: "check",
-        size: 900,
-        scenario: expectations,
-        max_growth: MAX_GROWTH,
-    },
+    Direction { name: "dead letters", command: "diagnose", size: 1_000, scenario: dead_letters },
+    Direction { name: "crashes", command: "diagnose", size: 20, scenario: crashes },
+    Direction { name: "consumer groups", command: "diagnose", size: 10, scenario: consumer_groups },
+    Direction { name: "lucky groups", command: "diagnose", size: 10, scenario: lucky_groups },
+    Direction { name: "expectations", command: "check", size: 900, scenario: expectations },
 ];
 
 /// Measures every direction, and describes those whose CPU time grows too fast.
@@ -79,7 +40,7 @@ pub(super) fn measure_all(program: &Path, dir: &Path) -> Result<Vec<String>> {
     println!("{:<26}{:>29}{:>29}{:>8}{:>11}", "", "small", "ten times", "ratio", "per event");
     let mut missed = Vec::new();
     for direction in DIRECTIONS {
-        let Direction { name, command, size, scenario, .. } = direction;
+        let Direction { name, command, size, scenario } = direction;
         let at = |size: u32, repeats: u32| -> Result<_> {
             let file = dir.join(format!("{}-{size}.scn", name.replace(' ', "-")));
             fs::write(&file, scenario(size))?;

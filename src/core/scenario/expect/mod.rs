@@ -99,7 +99,10 @@ pub fn evaluate(condition: &Condition, evidence: &Evidence<'_>) -> Evaluation {
 }
 
 /// Evaluates a condition and returns the term that determined the result.
-fn decide<'c>(condition: &'c Condition, evidence: &Lookup<'_>) -> (Evaluation, Option<&'c Term>) {
+pub(crate) fn decide<'c>(
+    condition: &'c Condition,
+    evidence: &Lookup<'_>,
+) -> (Evaluation, Option<&'c Term>) {
     match condition {
         Condition::Term(term) => (evaluate_term(&term.value, evidence), Some(&term.value)),
         Condition::Not(inner) => {

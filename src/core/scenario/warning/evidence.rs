@@ -1,15 +1,16 @@
 //! Warnings about expectations that hold without evidence.
 
+use std::cell::{LazyCell, OnceCell};
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{GroupId, Ms, SeriesId, TopicId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::Label;
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::{Warning, WarningKind};
-use crate::expect::{Evidence, State, evaluate};
+use crate::expect::{Evidence, Lookup, State, decide};
 use crate::program::Program;
 use crate::run_end::has_open_outcome;
 use crate::syntax::condition::{Condition, Moment, Term, Times, When, Who};
@@ -18,19 +19,25 @@ use crate::syntax::span::Name;
 
 pub(super) fn check(program: &Program, run: Option<&Evidence<'_>>) -> Vec<Warning> {
     let delivered = run.filter(|_| !program.expectations.is_empty()).map(Delivered::of);
-    let open_run = std::cell::LazyCell::new(|| run.filter(|run| has_open_outcome(program, run)));
+    let open_run = LazyCell::new(|| run.filter(|run| has_open_outcome(program, run)));
+    let state = |condition: &Condition, run: &Option<Lookup<'_>>| {
+        run.as_ref().map(|run| decide(condition, run).0.state)
+    };
+    let whole = run.map(Lookup::new);
+    let so_far = run.map(|run| Lookup::new(&Evidence { ended: false, ..*run }));
+    // Whether a longer run could give a condition another result.
+    let can_change = |condition: &Condition| state(condition, &so_far) == Some(State::Open);
+
     let mut found = Vec::new();
     for expectation in &program.expectations {
-        let holds = std::cell::LazyCell::new(|| {
-            run.is_some_and(|run| evaluate(&expectation.condition, run).state == State::Holds)
-        });
+        let holds = LazyCell::new(|| state(&expectation.condition, &whole) == Some(State::Holds));
         let known = found.len();
         for term in expectation.condition.terms() {
             let kind = match (when(&term.value), &delivered) {
                 (Some(When::Between(from, to)), _) if from > to => Some(WarningKind::EmptyRange),
                 (_, Some(delivered)) => {
                     let is_late = last_time(&term.value) > Some(program.until_ms)
-                        && can_change(&Condition::Term(Box::new(term.clone())), delivered.run);
+                        && can_change(&Condition::Term(Box::new(term.clone())));
                     let late = is_late.then_some(WarningKind::AfterTheRun(program.until_ms));
                     late.or_else(|| delivered.lacks(&term.value)).filter(|_| *holds)
                 }
@@ -40,16 +47,11 @@ pub(super) fn check(program: &Program, run: Option<&Evidence<'_>>) -> Vec<Warnin
         }
 
         let Some(run) = open_run.filter(|_| found.len() == known && *holds) else { continue };
-        if can_change(&expectation.condition, run) {
+        if can_change(&expectation.condition) {
             found.push(Warning::new(expectation.span, WarningKind::OpenOutcome(run.now_ms)));
         }
     }
     found
-}
-
-/// Whether a longer run could give a condition another result.
-fn can_change(condition: &Condition, run: &Evidence<'_>) -> bool {
-    evaluate(condition, &Evidence { ended: false, ..*run }).state == State::Open
 }
 
 fn when(term: &Term) -> Option<&When> {
@@ -88,6 +90,7 @@ struct Delivered<'a> {
     /// The topics from which each consumer group received each message group.
     topics: BTreeMap<(GroupId, SeriesId), BTreeSet<TopicId>>,
     any_stored: bool,
+    in_failed_batches: OnceCell<BTreeSet<Label>>,
 }
 
 impl<'a> Delivered<'a> {
@@ -111,12 +114,13 @@ impl<'a> Delivered<'a> {
                 _ => {}
             }
         }
-        Self { run, series, topics, any_stored }
+        Self { run, series, topics, any_stored, in_failed_batches: OnceCell::new() }
     }
 
     /// Returns what the run lacks to put a term to the test.
     fn lacks(&self, term: &Term) -> Option<WarningKind> {
         use MessageEvent as E;
+        let failed_batch = |label: &Label| WarningKind::FailedBatch(label.to_string());
         match term {
             Term::Order { kept: true, stored, series, group, .. } => {
                 let spread = self.in_several_topics(series, group.as_ref()).filter(|_| !stored);
@@ -142,22 +146,26 @@ impl<'a> Delivered<'a> {
                 event: E::Handled,
                 times: Some(Times { max: Some(_), .. }),
                 ..
-            } => self.handled_in_failed_batch(|label| match who {
-                Who::Each(labels) => labels.iter().any(|own| own.value == *label),
-                _ => true,
-            }),
-            Term::Exactly { event: E::Handled, .. } => self.handled_in_failed_batch(|_| true),
+            } => {
+                let repeated = self.handled_in_failed_batches();
+                let label = match who {
+                    Who::Each(labels) => labels.iter().find_map(|own| repeated.get(&own.value)),
+                    Who::Every | Who::None | Who::Count(_) => repeated.first(),
+                };
+                label.map(failed_batch)
+            }
+            Term::Exactly { event: E::Handled, .. } => {
+                self.handled_in_failed_batches().first().map(failed_batch)
+            }
             _ => None,
         }
     }
 
-    /// Finds a message that a real listener has handled before another one of its batch failed.
-    /// The simulated call does none of its work.
-    fn handled_in_failed_batch(&self, is_counted: impl Fn(&Label) -> bool) -> Option<WarningKind> {
+    /// Returns the messages that a real listener has handled before another one of their batch
+    /// failed. The simulated call does none of its work.
+    fn handled_in_failed_batches(&self) -> &BTreeSet<Label> {
         let world = self.run.world;
-        let mut batches = self.run.facts.chunk_by(|one, other| one.event == other.event);
-
-        batches.find_map(|batch| {
+        let handled = |batch: &'a [FactRecord]| {
             let calls = batch.iter().filter_map(|record| match record.fact {
                 Fact::HandlingStarted { client, msg, attempt, .. } => {
                     let group = world.clients[client.index()].group();
@@ -169,11 +177,13 @@ impl<'a> Delivered<'a> {
                 _ => None,
             });
 
-            let failing = calls.clone().position(|(_, fails, _)| fails)?;
+            let failing = calls.clone().position(|(_, fails, _)| fails).unwrap_or(0);
             let repeated = calls.take(failing).filter(|(.., is_idempotent)| !is_idempotent);
-            let label = repeated.map(|(msg, ..)| world.shared.label(msg)).find(&is_counted)?;
-            Some(WarningKind::FailedBatch(label.to_string()))
-        })
+            repeated.map(|(msg, ..)| world.shared.label(msg))
+        };
+
+        let batches = self.run.facts.chunk_by(|one, other| one.event == other.event);
+        self.in_failed_batches.get_or_init(|| batches.flat_map(handled).collect())
     }
 
     /// Finds a message group of the `series`, or of any if there are none, with more than one topic.
