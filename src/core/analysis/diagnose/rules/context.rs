@@ -2,6 +2,7 @@
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::protocol::fact::Fact;
@@ -18,6 +19,7 @@ pub(in crate::diagnose) struct Context<'a> {
     pub(super) session: Option<&'a Session>,
     polls: OnceCell<Vec<RejectedPolls>>,
     ack_failures: OnceCell<BTreeMap<ClientId, u32>>,
+    rejected_receives: OnceCell<Vec<(u32, ClientId, GrpcCode)>>,
 }
 
 impl<'a> Context<'a> {
@@ -25,7 +27,13 @@ impl<'a> Context<'a> {
         observer: &'a Observer<'a>,
         session: Option<&'a Session>,
     ) -> Self {
-        Self { observer, session, polls: OnceCell::new(), ack_failures: OnceCell::new() }
+        Self {
+            observer,
+            session,
+            polls: OnceCell::new(),
+            ack_failures: OnceCell::new(),
+            rejected_receives: OnceCell::new(),
+        }
     }
 
     pub(super) fn rejected_polls(&self) -> &[RejectedPolls] {
@@ -44,6 +52,25 @@ impl<'a> Context<'a> {
             all
         });
         all.get(&client).copied().unwrap_or(0)
+    }
+
+    /// Returns the receive requests that the proxy rejected within a range of facts.
+    pub(super) fn rejected_receives(&self, facts: Range<u32>) -> &[(u32, ClientId, GrpcCode)] {
+        let rejected = |(index, fact)| match fact {
+            Fact::Pop(PopFact::ReceivedNothing { client, code })
+                if !matches!(code, GrpcCode::Ok | GrpcCode::MessageNotFound)
+                    && self.is_answered(index) =>
+            {
+                Some((index, client, code))
+            }
+            _ => None,
+        };
+        let all = self
+            .rejected_receives
+            .get_or_init(|| self.observer.facts(0, u32::MAX).filter_map(rejected).collect());
+
+        let before_end = &all[..all.partition_point(|(index, ..)| *index < facts.end)];
+        &before_end[before_end.partition_point(|(index, ..)| *index < facts.start)..]
     }
 
     /// Whether the request behind a fact got a response. A timeout or connection failure is not a

@@ -321,19 +321,9 @@ fn lost_response(stalled: &Stalled<'_>) -> Option<Attribution> {
 
 /// The proxy rejected the consumer group's receive requests repeatedly.
 fn rejected_receives(stalled: &Stalled<'_>) -> Option<Attribution> {
-    let mut rejected = stalled.facts().filter_map(|(index, fact)| match fact {
-        Fact::Pop(PopFact::ReceivedNothing {
-            code: GrpcCode::Ok | GrpcCode::MessageNotFound,
-            ..
-        }) => None,
-        Fact::Pop(PopFact::ReceivedNothing { client, code })
-            if stalled.is_member(client) && stalled.case.context.is_answered(index) =>
-        {
-            Some((index, code))
-        }
-        _ => None,
-    });
-    let ((first, code), (last, _)) = (rejected.next()?, rejected.next_back()?);
+    let all = stalled.case.context.rejected_receives(stalled.from..stalled.until);
+    let mut rejected = all.iter().copied().filter(|(_, client, _)| stalled.is_member(*client));
+    let ((first, _, code), (last, ..)) = (rejected.next()?, rejected.next_back()?);
     let observer = stalled.observer;
     let has_other_cause = match code {
         GrpcCode::TooManyRequests => rejected_polls(stalled).is_some(),
