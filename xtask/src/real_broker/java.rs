@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use super::entries;
 use super::spring::Library;
 use crate::process::Process;
-use crate::{Error, Result, maven, paths};
+use crate::{Error, Result, maven, paths, versions};
 
 /// The network namespace has only loopback: some RocketMQ ports listen on every interface, whatever
 /// the configuration says. The PID namespace ends every server together with the driver.
@@ -31,6 +31,9 @@ const JVM_OPTIONS: [&str; 6] = [
 /// sets a fixture's environment variables through those of `java.util`.
 const SPRING_OPTIONS: [&str; 2] =
     ["--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens=java.base/java.util=ALL-UNNAMED"];
+
+/// The recorded Spring releases cannot read the class files of newer Java releases.
+const JAVA_OF_SPRING: &str = "17";
 
 /// Fails unless the required programs are installed and namespaces can be created.
 pub(super) fn check_requirements() -> Result {
@@ -104,7 +107,7 @@ impl Driver {
         ];
         let name = format!("spring-{kind}-{version}");
         let jars = maven::class_path(&name, &project, &options)?;
-        let class_path = compile(&name, &jars, &files, scratch)?;
+        let class_path = compile(&name, &jars, &files, JAVA_OF_SPRING, scratch)?;
         Ok(Self { class_path, main_class: "lockstep.SpringMain", jvm_options: &SPRING_OPTIONS })
     }
 
@@ -135,7 +138,7 @@ fn build(
     scratch: &Path,
 ) -> Result<OsString> {
     let jars = release_jars(release, maven_options)?;
-    compile(&format!("rocketmq-{release}"), &jars, files, scratch)
+    compile(&format!("rocketmq-{release}"), &jars, files, versions::JAVA, scratch)
 }
 
 /// Gets the servers of a release through Maven and returns their class path.
@@ -145,13 +148,19 @@ pub(super) fn release_jars(release: &str, maven_options: &[String]) -> Result<St
 }
 
 /// Compiles `files` into `scratch` and returns the class path. `name` labels the log.
-fn compile(name: &str, jars: &str, files: &[PathBuf], scratch: &Path) -> Result<OsString> {
+fn compile(
+    name: &str,
+    jars: &str,
+    files: &[PathBuf],
+    java_release: &str,
+    scratch: &Path,
+) -> Result<OsString> {
     let classes = scratch.join("classes");
     fs::create_dir_all(&classes)?;
     let class_path = class_path(&classes, jars)?;
     Process::new("javac")?
         .env("CLASSPATH", &class_path)
-        .args(["-Xlint:all", "-Werror", "-proc:none", "-d"])
+        .args(["-Xlint:all", "-Werror", "-proc:none", "--release", java_release, "-d"])
         .args([classes])
         .args(files)
         .run_logged(&format!("javac-{name}"), None)?;

@@ -68,7 +68,8 @@ record SpringFixture(Path directory, Path classes) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            List<String> options = List.of("-Xlint:all", "-proc:none", "-d", classes.toString());
+            // The recorded Spring releases cannot read the class files of newer Java releases.
+            List<String> options = List.of("--release", "17", "-Xlint:all", "-proc:none", "-d", classes.toString());
             compiler.getTask(null, manager, diagnostics, options, null, manager.getJavaFileObjectsFromPaths(sources))
                 .call();
         }
