@@ -217,10 +217,6 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
         await press(page, button(page, name));
         expect((await waiting).suggestedFilename()).toMatch(/\.(csv|svg)$/);
       }
-      for (const name of ['Message order', 'Routing', 'Charts']) {
-        await press(page, button(page, name));
-        await expect(button(page, name)).toHaveAttribute('aria-pressed', 'true');
-      }
     });
 
     test('the scenario: format, run, text before, save, open, lines', async ({ page }) => {

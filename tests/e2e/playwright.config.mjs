@@ -15,7 +15,7 @@ const SHARED = [
   'playground/controls', 'playground/fixes', 'playground/sizes', 'playing', 'reaching', 'results/fault-search', 'room',
   'second-stack', 'setup/apply', 'setup/engineer-tasks', 'showing', 'site/header', 'teaching/handout', 'teaching/slide-picker',
   'teaching/workbench-slides', 'timeline', 'violation', 'vocabulary', 'workbench/completion', 'workbench/editor-input',
-  'workbench/lifecycle', 'workbench/long-work', 'workbench/lookup', 'workbench/one-player', 'workbench/overview',
+  'workbench/lifecycle', 'workbench/long-work', 'workbench/lookup', 'workbench/one-player',
   'workbench/selection-fields', 'workbench/step-views', 'workbench/stop-at',
 ].map((name) => `**/e2e/${name}.spec.mjs`);
 

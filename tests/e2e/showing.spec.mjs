@@ -42,15 +42,6 @@ test('the list behind the stage is given to readers without having the focus', a
   await expect.poll(names).toContain('q1: lock held by c1');
 });
 
-test('order strips do not call an order kept that was overtaken, or of which they show a part', { tag: '@slow' }, async ({ page }) => {
-  for (const [id, verdict] of [['02-2-sends-in-flight', 'Reordered, no guarantee violated'], ['09-1-hot-group', 'No guarantee violated']]) {
-    await openLesson(page, id, 9_000);
-    await page.keyboard.press('5');
-    await page.getByRole('button', { name: 'Message order' }).click();
-    await expect(page.locator('.order-card .chip').first()).toHaveText(verdict);
-  }
-});
-
 test('sends that are under way at once can all be read', async ({ page }) => {
   await openLesson(page, '02-2-sends-in-flight', 3_019);
   const expectApart = async () => {

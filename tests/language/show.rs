@@ -37,7 +37,7 @@ fn every_view_has_a_keyword() {
         ("log \"c1 q0\"", StepView::Log("c1 q0".to_owned())),
         ("client-log \"A2\"", StepView::ClientLog("A2".to_owned())),
         ("charts", StepView::Charts),
-        ("order-strips", StepView::OrderStrips),
+        ("order-strips", StepView::Processed),
         ("routing", StepView::Routing),
     ] {
         let focus = declared(&format!("show {words}\n")).remove(0);

@@ -4,4 +4,3 @@ mod diagram;
 mod itinerary;
 mod processed;
 mod processed_rows;
-mod routing;

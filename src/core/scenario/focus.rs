@@ -36,9 +36,9 @@ pub enum StepView {
     ClientLog(String),
     /// The charts.
     Charts,
-    /// The order strips.
-    OrderStrips,
-    /// The queue selection view.
+    /// The diagram's Processed column.
+    Processed,
+    /// The diagram's routing column, with its arithmetic.
     Routing,
 }
 
@@ -56,7 +56,7 @@ impl StepView {
             Self::Log(_) => "log",
             Self::ClientLog(_) => "client-log",
             Self::Charts => "charts",
-            Self::OrderStrips => "order-strips",
+            Self::Processed => "order-strips",
             Self::Routing => "routing",
         }
     }

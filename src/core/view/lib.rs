@@ -14,10 +14,7 @@ pub mod lifecycle;
 pub mod log;
 mod log_pop;
 pub mod log_search;
-pub mod order;
-pub mod overview;
 pub mod pool;
-pub mod routing;
 pub mod scheduled;
 pub mod sequence;
 #[cfg(test)]

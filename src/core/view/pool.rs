@@ -71,7 +71,7 @@ fn tasks(facts: &[FactRecord], world: &World, of: ClientId, work_ms: Ms) -> Vec<
             }
             Fact::MessageAcknowledged { client, msg, .. } if client == of => {
                 if let Some(from_ms) = received.remove(&msg).filter(|ms| at_ms < ms + work_ms) {
-                    let name = crate::order::named(&world.shared, msg);
+                    let name = Named::of(&world.shared, msg);
                     tasks.push(Task {
                         name,
                         from_ms,

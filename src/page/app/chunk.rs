@@ -54,7 +54,6 @@ const STYLES: &str = concat!(
     include_str!("../../../www/styles/results.css"),
     include_str!("../../../www/styles/plot.css"),
     include_str!("../../../www/styles/views.css"),
-    include_str!("../../../www/styles/overview.css"),
     include_str!("../../../www/styles/tracks.css"),
     include_str!("../../../www/styles/handout.css"),
 );

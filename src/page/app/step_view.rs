@@ -102,7 +102,7 @@ impl Root {
             return None;
         }
         let declared = play.scenario().focus(play.step(), None)?;
-        Some(focus::tab(&declared.view.as_ref()?.value))
+        focus::tab(&declared.view.as_ref()?.value)
     }
 
     fn lesson_place(&self) -> Place {

@@ -167,16 +167,6 @@ impl Path {
     }
 }
 
-/// Returns a vertical S-curve between two points.
-pub(crate) fn fall((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> String {
-    Path::at(x1, y1).fall(y1, x1, x2, y2).done()
-}
-
-/// Returns a horizontal S-curve between two points.
-pub(crate) fn wire((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> String {
-    Path::at(x1, y1).wire(x1, y1, x2, y2).done()
-}
-
 /// Encodes a subject as a `data-subject` attribute value.
 pub(crate) fn subject_id(subject: Subject) -> String {
     match subject {
@@ -245,6 +235,5 @@ mod tests {
         assert_eq!(num(-0.001), "0");
         assert_eq!(translate(3.5, -2.0), "translate(3.5 -2)");
         assert_eq!(Path::at(1.0, 2.0).h(3.25).dv(-4.0).z(), "M1 2H3.25v-4z");
-        assert_eq!(wire((0.0, 0.0), (10.0, 4.0)), "M0 0C5 0 5 4 10 4");
     }
 }

@@ -280,10 +280,6 @@ pub(crate) enum Tab {
     Log,
     /// The charts.
     Charts,
-    /// The order strips, under the same button as the charts.
-    Order,
-    /// The queue selection view, under the same button as the charts.
-    Routing,
     /// The scenario editor.
     Scenario,
 }
@@ -302,16 +298,8 @@ pub(crate) enum Theme {
 
 impl Tab {
     /// All tabs.
-    const ALL: [Self; 8] = [
-        Self::Lesson,
-        Self::Why,
-        Self::Inspect,
-        Self::Log,
-        Self::Charts,
-        Self::Order,
-        Self::Routing,
-        Self::Scenario,
-    ];
+    const ALL: [Self; 6] =
+        [Self::Lesson, Self::Why, Self::Inspect, Self::Log, Self::Charts, Self::Scenario];
 
     /// Returns the name used in element ids, the style sheet and session storage.
     pub(crate) fn word(self) -> &'static str {
@@ -321,15 +309,17 @@ impl Tab {
             Self::Inspect => "inspect",
             Self::Log => "log",
             Self::Charts => "charts",
-            Self::Order => "order",
-            Self::Routing => "routing",
             Self::Scenario => "scenario",
         }
     }
 
     /// Parses a name returned by [`Self::word`].
     pub(crate) fn of_word(word: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|tab| tab.word() == word)
+        match word {
+            // Stored links have these names for parts of the Charts tab.
+            "order" | "routing" => Some(Self::Charts),
+            word => Self::ALL.into_iter().find(|tab| tab.word() == word),
+        }
     }
 }
 

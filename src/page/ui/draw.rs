@@ -293,19 +293,6 @@ impl Draw {
         self.0.push(tag("g", key.into(), &["class", "data-subject", "data-of"], values, inner.0));
     }
 
-    /// Adds a group that represents a subject at a specific event.
-    pub(crate) fn moment(
-        &mut self,
-        key: impl Into<Key>,
-        class: impl Into<Class>,
-        at: (f64, f64),
-        (subject, event): (Subject, u32),
-        inner: Draw,
-    ) {
-        let names = [Some(subject_id(subject).into()), None, Some(event.to_string().into())];
-        self.add_group(key.into(), class.into(), at, names, inner);
-    }
-
     /// Adds a group that represents a broker (`b`) or proxy (`p`), identified by its index.
     pub(crate) fn machine(
         &mut self,

@@ -5,11 +5,6 @@
 const LETTER_W: f64 = 7.0;
 const CHARACTER_W: f64 = 12.5;
 
-/// Estimates the width of a text, in px.
-pub(crate) fn width(words: &str) -> f64 {
-    width_at(words, LETTER_W)
-}
-
 /// Estimates the width of a text in a font whose letters are `letter_w` wide.
 pub(crate) fn width_at(words: &str, letter_w: f64) -> f64 {
     let character_w = letter_w * CHARACTER_W / LETTER_W;
@@ -34,7 +29,7 @@ mod tests {
 
     #[test]
     fn chinese_characters_are_wider_than_letters() {
-        assert!(width("等待线程") > width("wait"));
+        assert!(width_at("等待线程", 7.0) > width_at("wait", 7.0));
     }
 
     #[test]

@@ -88,7 +88,9 @@ A `show` line below a `beat` or an `ask` declares the subject of the step and th
 | `why`, `inspect` | Explains the message, or else the queue, or else the consumer, in the Why tab; `inspect` unfolds its fields. |
 | `log ["<text>"]` | Opens the Log tab, filtered by the text. Names work in both languages. |
 | `client-log ["<text>"]` | Like `log`, but shows only client log lines. |
-| `charts`, `order-strips`, `routing` | Opens that view of the Charts tab. |
+| `charts` | Opens the Charts tab. |
+| `routing` | Shows the diagram's routing column, like `hash`. |
+| `order-strips` | Opens no panel, so that the diagram's Processed column is in view. |
 | `threads`, `no locks`, ... | Shows or hides [a part of the diagram](#words-and-parts-of-the-diagram). |
 "#;
 

@@ -38,7 +38,7 @@ pub(crate) static VIEWS: [StepView; 7] = [
     StepView::Log(String::new()),
     StepView::ClientLog(String::new()),
     StepView::Charts,
-    StepView::OrderStrips,
+    StepView::Processed,
     StepView::Routing,
 ];
 

@@ -30,6 +30,7 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::SendMode;
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::runtime::names::Names;
+use lockstep_sim::runtime::shared::Shared;
 pub use project::{Options, project};
 pub use queue::{LockView, QueueView, SlotState, SlotView, StallCause};
 pub use row::{ConsumerState, ConsumerView, Idle, RowState, RowView};
@@ -80,6 +81,13 @@ pub struct Named {
     pub label: Rc<str>,
     /// Colour index, 0 to 7, or [`NO_HUE`].
     pub hue: u8,
+}
+
+impl Named {
+    pub(crate) fn of(shared: &Shared, msg: MsgId) -> Self {
+        let series = shared.message(msg).series;
+        Self { msg, label: shared.label(msg).to_string().into(), hue: hue(&shared.names, series) }
+    }
 }
 
 /// The diagram at one point in time.

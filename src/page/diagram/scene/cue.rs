@@ -99,7 +99,10 @@ impl Parts {
             declared(part).unwrap_or_else(|| is_used || is_mentioned(part, texts))
         };
 
-        let hash = shows(Part::Hash, false);
+        let focus =
+            step.and_then(|(line, _)| program.focuses.iter().find(|one| one.step_line == line));
+        let view = focus.and_then(|focus| focus.view.as_ref());
+        let hash = shows(Part::Hash, view.is_some_and(|view| view.value == StepView::Routing));
         let offsets = shows(Part::Offsets, outline.has_offset_jump);
         let chart = step.and_then(|(line, _)| scenario.presentation().time_chart(line));
         Self {

@@ -1,14 +1,12 @@
 //! Resolution of a step's declared focus to the entities of a run and the tabs of the panel.
 
 use lockstep_scenario::Focus;
-#[cfg(target_arch = "wasm32")]
 use lockstep_scenario::StepView;
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, TopicId};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 use lockstep_sim::world::subject::Subject;
 
-#[cfg(target_arch = "wasm32")]
 use crate::state::msg::Tab;
 
 /// Returns the declared message, queue and consumer that exist in `world`, most specific first.
@@ -35,16 +33,14 @@ pub(crate) fn topic(focus: &Focus, world: &World) -> Option<TopicId> {
     world.shared.names.topic(&focus.topic.as_ref()?.value)
 }
 
-/// Returns the tab that shows a view.
-#[cfg(target_arch = "wasm32")]
-pub(crate) fn tab(view: &StepView) -> Tab {
+/// Returns the tab that shows a view, unless that is a column of the diagram.
+pub(crate) fn tab(view: &StepView) -> Option<Tab> {
     match view {
-        StepView::Why => Tab::Why,
-        StepView::Inspect => Tab::Inspect,
-        StepView::Log(_) | StepView::ClientLog(_) => Tab::Log,
-        StepView::Charts => Tab::Charts,
-        StepView::OrderStrips => Tab::Order,
-        StepView::Routing => Tab::Routing,
+        StepView::Why => Some(Tab::Why),
+        StepView::Inspect => Some(Tab::Inspect),
+        StepView::Log(_) | StepView::ClientLog(_) => Some(Tab::Log),
+        StepView::Charts => Some(Tab::Charts),
+        StepView::Processed | StepView::Routing => None,
     }
 }
 

@@ -63,8 +63,8 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let has_why = report.has_why || !headline.omitted.is_empty();
     let is_lucky = kind == Headline::LUCK && playground.error.is_none();
     let can_undo = use_setup().can_undo;
-    let has_notes =
-        use_focus_view().is_workbench && playground.lesson_stop.is_some() && !frame.presenting;
+    let is_workbench = use_focus_view().is_workbench;
+    let has_notes = is_workbench && playground.lesson_stop.is_some() && !frame.presenting;
     html! {
         <section class={classes!("playground-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground))).or_else(|| fixes.on_escape())} aria-label={text.consequence()}>
             <p key="sentence" class={classes!("playground-sentence", size)} tabindex={if size.is_some() { "0" } else { "-1" }} data-kind={kind} data-testid="sentence">
@@ -81,7 +81,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
             </div>
             { counters(report, text) }
             <key="fixes">{ fixes.panel(frame, &playground) }</>
-            { transport(frame, &playground, can_undo, has_notes, on) }
+            { transport(frame, &playground, can_undo, has_notes, is_workbench, on) }
             <div key="sending" class="playground-phone-sending" hidden={!has_sending}>
                 if *has_sending {
                     <Sending frame={frame.clone()}>{ producer_button(frame, &playground) }</Sending>
@@ -191,6 +191,7 @@ fn transport(
     playground: &Playground,
     can_undo: bool,
     has_notes: bool,
+    is_workbench: bool,
     on: &Callback<Msg>,
 ) -> Html {
     let text = TransportText(frame.locale);
@@ -218,7 +219,7 @@ fn transport(
         <div key="transport" class="playground-transport">
             <button class="button" aria-label={play} title={play} onclick={on.reform(|_| Msg::Toggle)} data-testid="play">{ sized(symbol, 18) }</button>
             <Select class="framed" label={text.speed()} {choices} {onchoose} />
-            <Timeline frame={frame.clone()} on={on.clone()} />
+            <>if is_workbench { <span class="playground-timeline" /> } else { <Timeline frame={frame.clone()} on={on.clone()} /> }</>
             <span class="clock" data-timed={Timed::Clock.value()}></span>
             <button class={classes!("button", "primary", "playground-skip", playground.report.wait_until_ms.is_none().then_some("is-absent"))} aria-label={skip_name} onclick={skip}>{ icon(Icon::NextDue) }<span>{ skip_name }</span></button>
             <button class="button" aria-label={undo} aria-disabled={(!can_undo).to_string()} onclick={can_undo.then(|| on.reform(|_| Msg::TakeBack))}>{ icon(Icon::Left) }<span>{ undo }</span></button>

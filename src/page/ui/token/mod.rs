@@ -4,8 +4,6 @@ mod paint;
 
 use yew::prelude::*;
 
-use super::draw::Draw;
-use crate::diagram::geometry::Rect;
 use crate::state::message::MessageState;
 
 pub(crate) use paint::{Face, tick};
@@ -40,29 +38,8 @@ impl Hue {
     }
 }
 
-/// Appearance of a token.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Look {
-    /// Label, such as `A2`.
-    pub label: AttrValue,
-    /// Colour.
-    pub hue: Hue,
-    /// State.
-    pub state: MessageState,
-    /// Width and height.
-    pub size: (f64, f64),
-}
-
-impl Look {
-    fn face(&self) -> Face<'_> {
-        Face::new(&self.label, self.hue, self.state)
-    }
-}
-
 /// Standard token sizes, as width and height.
 pub(crate) mod size {
-    /// On the shelf of delayed messages.
-    pub(crate) const SHELF: (f64, f64) = (36.0, 26.0);
     /// In the panel's heading.
     pub(crate) const HEAD: (f64, f64) = (46.0, 38.0);
 }
@@ -70,30 +47,6 @@ pub(crate) mod size {
 /// Returns the corner radius for a token height.
 pub(crate) fn radius(height: f64) -> f64 {
     (height * 0.24).min(7.0).max(height * 0.17)
-}
-
-/// Adds a token with its top-left corner at the origin.
-pub(crate) fn shape(draw: &mut Draw, look: &Look) {
-    shape_at(draw, look, (0.0, 0.0));
-}
-
-/// Adds a token with its top-left corner at `at`. The position is built into the shapes, because
-/// each `transform` costs time in every frame.
-pub(crate) fn shape_at(draw: &mut Draw, look: &Look, at: (f64, f64)) {
-    look.face().paint(draw, Rect { x: at.0, y: at.1, w: look.size.0, h: look.size.1 });
-}
-
-/// Properties of [`Token`].
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub(crate) struct Props {
-    /// Appearance.
-    pub look: Look,
-}
-
-/// A standalone token for use in prose, lists and headings.
-#[component]
-pub(crate) fn Token(props: &Props) -> Html {
-    props.look.face().standalone(props.look.size)
 }
 
 /// Renders the look of a state, for a legend.

@@ -1,7 +1,7 @@
 //! Side panel with the Why, Log, Charts and Scenario tabs.
 //!
-//! Only the active tab is mounted, so state that must outlive it (the editor draft, log filter and
-//! routing inputs) is kept here. The order strips and routing microscope are sub-views of Charts.
+//! Only the active tab is mounted, so state that must outlive it (the editor draft and the log
+//! filter) is kept here.
 
 use std::rc::Rc;
 
@@ -34,12 +34,8 @@ mod lifecycle;
 mod log;
 mod lookup;
 pub(crate) mod lookup_text;
-mod order;
-mod overview;
-pub(crate) mod overview_text;
 mod recent;
 mod reference;
-mod routing;
 mod sequence;
 mod setup;
 mod source_check;
@@ -56,7 +52,6 @@ mod why;
 pub(crate) use crate::ui::prose::{breakable, prose};
 pub(crate) use editor::Draft;
 pub(crate) use log::Filter;
-pub(crate) use routing::Bench;
 pub(crate) use {
     expectations::{GoalState, goal_states},
     setup::Field,
@@ -78,7 +73,6 @@ const TABS: [Tab; 4] = [Tab::Why, Tab::Log, Tab::Charts, Tab::Scenario];
 /// Maps a sub-view to the tab whose button represents it.
 fn button(tab: Tab) -> Tab {
     match tab {
-        Tab::Order | Tab::Routing => Tab::Charts,
         Tab::Lesson | Tab::Inspect => Tab::Why,
         tab => tab,
     }
@@ -88,7 +82,7 @@ fn name(tab: Tab, texts: PanelText) -> &'static str {
     match tab {
         Tab::Lesson | Tab::Why | Tab::Inspect => texts.why(),
         Tab::Log => texts.log(),
-        Tab::Charts | Tab::Order | Tab::Routing => texts.charts(),
+        Tab::Charts => texts.charts(),
         Tab::Scenario => texts.scenario(),
     }
 }
@@ -103,7 +97,6 @@ pub(crate) fn Panel(props: &Props) -> Html {
     let content = if tab == Tab::Inspect { Tab::Why } else { tab };
     let draft = use_state(|| None::<Draft>);
     let view = step_view::use_step_view(frame);
-    let bench = use_state(Bench::default);
     // A view that a step opens starts narrow, so that the diagram keeps its size.
     let (own_wide, step_wide) = (use_state(|| true), use_state(|| false));
     let wide = if view.is_some() { step_wide } else { own_wide };
@@ -111,11 +104,6 @@ pub(crate) fn Panel(props: &Props) -> Html {
     let filter = step_view::use_log_filter(view);
     let range = use_state(charts::Range::default);
     let (list, body) = (use_node_ref(), use_node_ref());
-    {
-        // Reset the routing inputs when the scenario changes.
-        let bench = bench.clone();
-        use_effect_with(Rc::as_ptr(&frame.scenario) as usize, move |_| bench.set(Bench::default()));
-    }
     use_draft(frame, on, &draft);
     let (input, on_tab) = (setup::use_input(frame), setup::use_tab_callback(on));
     {
@@ -131,12 +119,12 @@ pub(crate) fn Panel(props: &Props) -> Html {
     }
     // A step that opens the log refers to its lines.
     let shows_requests = use_setup().shows_requests && !is_step_view;
-    use_panel_width(tab, *wide && button(tab) == Tab::Charts, shows_requests);
+    use_panel_width(tab, *wide && tab == Tab::Charts, shows_requests);
     html! {
         <div class="panel" data-tab={tab.word()}>
             { tabs(tab, texts, &list, &on_tab) }
             <div key="body" ref={body} class="panel-body" id="panel-body" role="tabpanel" aria-labelledby={format!("tab-{}", button(tab).word())} tabindex="-1">
-                <div key="views" class="views-bar" hidden={button(tab) != Tab::Charts}>{ views::bar(tab, frame.locale, &wide, &range, on) }</div>
+                <div key="views" class="views-bar" hidden={tab != Tab::Charts}>{ views::bar(frame.locale, &wide, &range) }</div>
                 <div key={content.word()} class={classes!("panel-tab", content.word())}>
                     { match tab {
                         Tab::Lesson | Tab::Why | Tab::Inspect => html! { <why::WhyTab frame={frame.clone()} on={on.clone()} /> },
@@ -148,11 +136,6 @@ pub(crate) fn Panel(props: &Props) -> Html {
                             <lag_map::LagMap frame={frame.clone()} on={on.clone()} />
                             <charts::ChartsTab frame={frame.clone()} on={on.clone()} range={*range} />
                         </>},
-                        Tab::Order => html! {<>
-                            <overview::Overview frame={frame.clone()} on={on.clone()} />
-                            <order::OrderTab frame={frame.clone()} on={on.clone()} />
-                        </>},
-                        Tab::Routing => html! { <routing::RoutingTab frame={frame.clone()} on={on.clone()} {bench} /> },
                         Tab::Scenario => html! { <setup::ScenarioTab frame={frame.clone()} on={on.clone()} {input} has_draft={draft.is_some()}><editor::Editor scenario={frame.scenario.clone()} running={frame.text().clone()} offered={frame.offered.clone()} hint={goal::last_hint(frame).map(AttrValue::from)} before={frame.previous_text.is_some()} locale={frame.locale} core={frame.core.clone()} on={on.clone()} draft={draft.clone()} /></setup::ScenarioTab> },
                     } }
                 </div>

@@ -17,7 +17,7 @@ pub fn use_step_view(frame: &Frame) -> Option<StepView> {
     let declared = frame.scenario.focus(frame.step, frame.asked);
     let view = declared.and_then(|declared| declared.view.as_ref()).map(|view| &view.value);
     let is_shown =
-        view.is_some_and(|view| super::button(focus::tab(view)) == super::button(frame.tab));
+        view.and_then(focus::tab).is_some_and(|tab| super::button(tab) == super::button(frame.tab));
     let step = Some((Rc::as_ptr(&frame.scenario) as usize, frame.step));
     let mut last = last.borrow_mut();
     let is_active = is_shown && (last.0 != step || last.1);

@@ -1,11 +1,9 @@
-//! Components shared by the charts, order strips and routing microscope: view switcher, cards and
-//! tables.
+//! The toolbar, cards and tables of the Charts tab.
 
 use yew::prelude::*;
 
 use super::charts::Range;
 use crate::i18n::Locale;
-use crate::state::msg::{Msg, Tab};
 use crate::ui::select::{Choice, Select};
 use crate::ui::workbench::panel::views_text::{ChartsText, ViewsText};
 
@@ -19,31 +17,17 @@ pub(crate) fn fits_two_columns(width: u32) -> bool {
 
 /// Renders the toolbar above the views.
 pub(crate) fn bar(
-    tab: Tab,
     locale: Locale,
     wide: &UseStateHandle<bool>,
     range: &UseStateHandle<Range>,
-    on: &Callback<Msg>,
 ) -> Html {
     let texts = ViewsText(locale);
-    let views = [
-        (Tab::Charts, texts.charts()),
-        (Tab::Order, texts.order()),
-        (Tab::Routing, texts.routing()),
-    ];
     let toggle = {
         let wide = wide.clone();
         Callback::from(move |_: MouseEvent| wide.set(!*wide))
     };
     html! {<>
-        <div key="views" class="segment" role="group" aria-label={texts.views()}>
-            { for views.into_iter().map(|(view, name)| {
-                let on = on.clone();
-                let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::OpenTab(view)));
-                html! { <button key={name} aria-pressed={(view == tab).to_string()} {onclick}>{ name }</button> }
-            }) }
-        </div>
-        { if tab == Tab::Charts { range_choice(locale, range) } else { Html::default() } }
+        { range_choice(locale, range) }
         <button key="wide" class="button small wide-button" aria-pressed={wide.to_string()} onclick={toggle}>
             { if **wide { texts.narrow() } else { texts.wide() } }
         </button>
