@@ -7,11 +7,11 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
+use crate::base::history::Version;
 use crate::i18n::Locale;
+use crate::lesson::scenario::Scenario;
 use crate::player::{Controller, Effect, Player, Viewpoint};
-use crate::state::history::Version;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::playground::{Control, Experiment, Present, Report};
+use crate::playground::{Control, Experiment, Present, Report};
 
 /// A playground on a machine that is so fast that no time slice ends.
 pub(crate) struct Page {

@@ -14,20 +14,20 @@
 
 #[cfg(target_arch = "wasm32")]
 mod app;
+mod base;
 mod diagram;
 #[cfg(test)]
 mod fixtures;
-#[cfg(target_arch = "wasm32")]
-mod measure;
-#[cfg(target_arch = "wasm32")]
-mod platform;
+mod lesson;
 mod player;
-mod state;
-mod ui;
+mod playground;
+mod run;
+mod teaching;
+mod web;
 
 use lockstep_i18n as i18n;
 #[cfg(fuzzing)]
-pub use state::teaching::fuzz;
+pub use teaching::fuzz;
 
 /// Starts the page, the worker or a benchmark, whichever has loaded the module.
 #[cfg(target_arch = "wasm32")]
@@ -35,8 +35,8 @@ pub fn start() {
     if app::run_worker_job() {
         return;
     }
-    match measure::asked() {
-        Some(asked) => measure::run(asked),
+    match web::measure::asked() {
+        Some(asked) => web::measure::run(asked),
         None => app::mount(),
     }
 }

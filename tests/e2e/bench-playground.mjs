@@ -6,7 +6,7 @@ import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf,
 import { baseURL, launchOptions } from './browser.mjs';
 
 const VIEWPORT = { width: 1440, height: 900 };
-const STARTER = readFileSync(new URL('../../src/page/state/playground/starter.scn', import.meta.url), 'utf8');
+const STARTER = readFileSync(new URL('../../src/page/playground/starter.scn', import.meta.url), 'utf8');
 
 /** The timed statements of so many seconds of play. */
 const PLAYS = {

@@ -9,7 +9,7 @@ use lockstep_scenario::{Annotations, Lang, Program, Text, load};
 
 use crate::support::{program, texts};
 
-const FOLDER: &str = "src/page/state/lesson/generated";
+const FOLDER: &str = "src/page/lesson/generated";
 const HEADER: &str = "// Generated from www/lessons by `cargo xtask lessons`. Do not edit.";
 
 /// Base time for a lesson and additional time per step, question and goal, in seconds.

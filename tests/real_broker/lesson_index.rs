@@ -5,7 +5,7 @@ use std::fs;
 use super::compare::compare;
 use super::recording::{current, path};
 
-const INDEX: &str = "src/page/state/lesson/recorded.txt";
+const INDEX: &str = "src/page/lesson/recorded.txt";
 
 /// A lesson is listed for a release if the run that the page shows, with the lesson's own model,
 /// matches a recorded run from start to end.

@@ -1,5 +1,5 @@
 // Applies the language and theme before the first paint, and decides whether the loading screen
-// shows the opening scene. Mirrors src/page/state/settings.rs and src/page/app/welcome.rs.
+// shows the opening scene. Mirrors src/page/app/settings.rs and src/page/app/welcome.rs.
 {
   const query = new URLSearchParams(location.search);
   const isEmbedded = query.has('embed');

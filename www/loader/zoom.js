@@ -1,5 +1,5 @@
 // Detects how the browser applies CSS `zoom`, and marks the root element where it differs from the
-// standard. tokens.css and src/page/platform/viewport.rs read the attributes.
+// standard. tokens.css and src/page/web/platform/viewport.rs read the attributes.
 {
   const root = document.documentElement;
 

@@ -130,7 +130,7 @@ file in the repository. Run it before and after a change, and compare the two fo
 const LESSONS: &str = "\
 Usage: cargo xtask lessons
 
-Rewrites the catalogue in src/page/state/lesson/generated, from which the page lists and
+Rewrites the catalogue in src/page/lesson/generated, from which the page lists and
 searches the lessons, and draws the results on their cards. Run it after adding or
 editing a file in www/lessons; a test fails while the catalogue is out of date.";
 

@@ -10,9 +10,9 @@ use lockstep_view::diagram::TokenState;
 
 use super::Root;
 use super::slices::addressed;
-use crate::state::actions::{ActionMenu, MenuKind};
-use crate::state::msg::Msg;
-use crate::state::selected_violation::SelectedViolation;
+use crate::app::msg::Msg;
+use crate::run::actions::{ActionMenu, MenuKind};
+use crate::run::selected_violation::SelectedViolation;
 
 impl Root {
     /// Injects commands into a run of a comparison.

@@ -11,14 +11,14 @@ use lockstep_view::diagram::{DiagramView, LockView, Options, project};
 
 use super::comparison::ComparisonState;
 use super::view_state::ViewState;
+use crate::app::frame::Frame;
+use crate::app::settings::Settings;
 use crate::i18n::Locale;
+use crate::lesson::scenario::{Scenario, lang};
 use crate::player::{EditedSource, Player};
-use crate::state::frame::Frame;
-use crate::state::lesson::scenario::{Scenario, lang};
-use crate::state::run::RunData;
-use crate::state::selected_violation::SelectedViolation;
-use crate::state::settings::Settings;
-use crate::ui::workbench::MAX_QUEUES;
+use crate::run::data::RunData;
+use crate::run::selected_violation::SelectedViolation;
+use crate::web::screens::workbench::MAX_QUEUES;
 
 /// The records around a consumer offset whose states the panels can look up.
 const SLOTS_PER_QUEUE: usize = 12;

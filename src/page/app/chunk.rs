@@ -3,7 +3,7 @@
 //! chunk, with all that no step of a lesson needs.
 //!
 //! The splitter moves everything that only [`CODE`] refers to. The first module therefore reaches
-//! the workbench, the tracks and the results through this table and `crate::ui::lazy` alone.
+//! the workbench, the tracks and the results through this table and `crate::web::widgets::lazy` alone.
 
 use std::rc::Rc;
 
@@ -12,14 +12,15 @@ use yew::prelude::*;
 
 use super::Root;
 use super::component::RootMsg;
-use crate::platform::worker::EncodedJob;
-use crate::state::focus_view;
-use crate::state::frame::Frame;
-use crate::state::lesson::verdict::Choice;
-use crate::state::playground::context::Playground;
-use crate::state::setup::Place;
-use crate::state::teaching::context as teaching;
-use crate::ui::lazy::{self, Delay};
+use crate::app::focus_view::context as focus_view;
+use crate::app::frame::Frame;
+use crate::app::playground::context::Playground;
+use crate::app::setup::context::Place;
+use crate::app::teaching::context as teaching;
+use crate::lesson::verdict::Choice;
+use crate::web::platform::worker::EncodedJob;
+use crate::web::widgets::lazy;
+use crate::web::widgets::lazy::Delay;
 
 /// The entry points of the chunk.
 pub(super) struct Code {

@@ -1,9 +1,9 @@
 //! The root Yew component, [`Root`].
 
 use super::welcome::{is_first_visit, start_tour};
-use crate::state::lesson::scenario::{FIRST, FIRST_TEXT, Scenario, lang};
-use crate::state::lesson::scenes::SceneId;
-use crate::state::lesson::stops::Stop;
+use crate::lesson::scenario::{FIRST, FIRST_TEXT, Scenario, lang};
+use crate::lesson::scenes::SceneId;
+use crate::lesson::stops::Stop;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -21,26 +21,28 @@ use super::slices::Slices;
 use super::startup::StartupPhase;
 use super::teaching::TeachingState;
 use super::view_state::ViewState;
+use crate::app::focus_view::context as focus_view;
+use crate::app::focus_view::context::FocusView;
+use crate::app::frame::Frame;
+use crate::app::msg::{Msg, Notice};
+use crate::app::settings::Settings;
 use crate::app::setup::SetupState;
-use crate::platform::animation_frame::Frames;
-use crate::platform::body_attributes::Published;
-use crate::platform::embed::is_embedded;
-use crate::platform::flush_render;
-use crate::platform::paint::{Instant, Painter};
+use crate::app::setup::context as setup;
+use crate::app::teaching::context as teaching;
+use crate::app::teaching::context::Teaching;
+use crate::base::render_schedule::{RenderSchedule, RenderScope};
+use crate::lesson::follower::Follower;
 use crate::player::{Player, Viewer};
-use crate::state::focus_view::{self, FocusView};
-use crate::state::frame::Frame;
-use crate::state::lesson::follower::Follower;
-use crate::state::msg::{Msg, Notice};
-use crate::state::playground;
-use crate::state::render_schedule::{RenderSchedule, RenderScope};
-use crate::state::settings::Settings;
-use crate::state::setup;
-use crate::state::teaching::context::{self as teaching, Teaching};
-use crate::ui::focus::{self, FocusKeeper};
-use crate::ui::storage::PageWarning;
-use crate::ui::workbench::MAX_QUEUES;
-use crate::ui::workbench::splitter;
+use crate::web::platform::animation_frame::Frames;
+use crate::web::platform::body_attributes::Published;
+use crate::web::platform::embed::is_embedded;
+use crate::web::platform::flush_render;
+use crate::web::platform::paint::{Instant, Painter};
+use crate::web::screens::workbench::MAX_QUEUES;
+use crate::web::screens::workbench::splitter;
+use crate::web::widgets::focus;
+use crate::web::widgets::focus::FocusKeeper;
+use crate::web::widgets::storage::PageWarning;
 
 /// Diagram size in the reference window, used until it is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
@@ -49,7 +51,7 @@ const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
 pub(super) enum RootMsg {
     Public(Msg),
     Focus(focus_view::Request),
-    Playground(playground::context::Request),
+    Playground(crate::app::playground::context::Request),
     Setup(setup::Request),
     Teaching(teaching::Request),
     Resume(Box<Resumed>),

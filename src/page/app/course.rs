@@ -8,20 +8,20 @@ use super::Root;
 use super::component::RootMsg;
 use super::fetch::fetch_lesson;
 use super::link::{Entry, Link};
+use crate::app::focus_view::context::Request;
+use crate::app::frame::Frame;
+use crate::app::msg::{Msg, Tab};
+use crate::app::teaching::context::Teaching;
 use crate::i18n::Locale;
-use crate::platform::paint::Painter;
-use crate::state::focus_view::Request;
-use crate::state::frame::Frame;
-use crate::state::lesson::answers::Answers;
-use crate::state::lesson::catalogue::LessonPosition;
-use crate::state::lesson::progress::{Mark, Progress};
-use crate::state::lesson::results::Results;
-use crate::state::lesson::resume::ResumePoint;
-use crate::state::lesson::stops::Stop;
-use crate::state::msg::{Msg, Tab};
-use crate::state::teaching::context::Teaching;
-use crate::ui::course::CoursePage;
-use crate::ui::token::Patterns;
+use crate::lesson::answers::Answers;
+use crate::lesson::catalogue::LessonPosition;
+use crate::lesson::harm::Results;
+use crate::lesson::progress::{Mark, Progress};
+use crate::lesson::resume::ResumePoint;
+use crate::lesson::stops::Stop;
+use crate::web::platform::paint::Painter;
+use crate::web::screens::course::CoursePage;
+use crate::web::widgets::token::Patterns;
 
 pub(super) struct CourseState {
     /// Whether the course page covers the open scenario.

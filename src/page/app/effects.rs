@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use super::Root;
 use super::link::Entry;
+use crate::app::msg::{Against, Msg};
+use crate::base::history::Version;
 use crate::player::Effect;
-use crate::state::history::Version;
-use crate::state::msg::{Against, Msg};
 
 impl Root {
     /// Opens another version of the source.

@@ -6,15 +6,15 @@ use yew::prelude::*;
 
 use super::Root;
 use super::link::Link;
+use crate::app::frame::Frame;
+use crate::app::msg::Msg;
+use crate::base::clock::SPEEDS;
 use crate::i18n::Locale;
-use crate::platform::embed::{is_embedded, option, page_url};
-use crate::platform::paint::Painter;
-use crate::state::clock::SPEEDS;
-use crate::state::frame::Frame;
-use crate::state::guide::GUIDED;
-use crate::state::msg::Msg;
-use crate::ui::embed::Player;
-use crate::ui::token::Patterns;
+use crate::run::guide::GUIDED;
+use crate::web::platform::embed::{is_embedded, option, page_url};
+use crate::web::platform::paint::Painter;
+use crate::web::screens::embed::Player;
+use crate::web::widgets::token::Patterns;
 
 impl Root {
     /// Renders the player, or returns `None` outside embed mode.

@@ -7,8 +7,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use yew::Callback;
 
-use crate::state::lesson::scenario::{FIRST, FIRST_TEXT};
-use crate::state::msg::{Against, Msg, Notice, Start, With};
+use crate::app::msg::{Against, Msg, Notice, Start, With};
+use crate::lesson::scenario::{FIRST, FIRST_TEXT};
 
 /// Counter that identifies the latest request. Responses arrive in any order; one that arrives
 /// after another scenario was requested or opened is discarded.

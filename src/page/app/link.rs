@@ -23,9 +23,9 @@ use lockstep_sim::base::hash::StableHasher;
 use lockstep_sim::base::ids::Ms;
 use wasm_bindgen::JsValue;
 
-use crate::platform::embed::is_embedded;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::msg::{Against, Start, With};
+use crate::app::msg::{Against, Start, With};
+use crate::lesson::scenario::Scenario;
+use crate::web::platform::embed::is_embedded;
 
 /// A parsed URL fragment.
 #[derive(Clone, Debug, PartialEq)]

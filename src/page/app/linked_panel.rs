@@ -3,9 +3,9 @@
 use super::Root;
 use super::link::{Link, PLAYGROUND_PARAMETER, WORKBENCH_PARAMETER, decode};
 use super::persistence::{subject, word};
-use crate::platform::embed::is_embedded;
-use crate::state::msg::{Msg, Tab};
-use crate::state::opened::Opened;
+use crate::app::msg::{Msg, Tab};
+use crate::run::opened::Opened;
+use crate::web::platform::embed::is_embedded;
 
 /// The views of a tab that have a name of their own.
 const SETUP: &str = "setup";

@@ -1,5 +1,5 @@
 //! The root component, which owns the session and performs all state changes. Views send it
-//! `crate::state::msg::Msg`s and read `crate::state::frame::Frame`s.
+//! `crate::app::msg::Msg`s and read `crate::app::frame::Frame`s.
 
 pub(crate) mod actions;
 mod build_frame;
@@ -10,18 +10,21 @@ mod course;
 mod effects;
 mod embed;
 mod fetch;
-mod focus_view;
+pub(crate) mod focus_view;
+pub(crate) mod frame;
 pub(crate) mod link;
 mod linked_panel;
+pub(crate) mod msg;
 mod persistence;
-mod playground;
+pub(crate) mod playground;
 mod results;
-mod setup;
+pub(crate) mod settings;
+pub(crate) mod setup;
 mod share;
 mod slices;
 mod startup;
 mod step_view;
-mod teaching;
+pub(crate) mod teaching;
 mod update;
 mod view_state;
 mod welcome;
@@ -33,7 +36,7 @@ pub(crate) use worker::run_worker_job;
 
 /// Mounts the application in the `#app` element.
 pub(crate) fn mount() {
-    crate::platform::panic::watch();
+    crate::web::platform::panic::watch();
     let root = web_sys::window().and_then(|window| window.document()?.get_element_by_id("app"));
     if let Some(root) = root {
         yew::Renderer::<Root>::with_root(root).render();

@@ -13,12 +13,12 @@ use yew::Callback;
 
 use super::Root;
 use super::link::{Entry, Link};
-use crate::platform::storage::{read_for_tab, tab_storage, write_for_tab};
+use crate::app::msg::{Msg, Tab};
+use crate::base::storage::{Watcher, watch};
+use crate::lesson::answers::Answers;
+use crate::lesson::scenario::Scenario;
 use crate::player::bookmarks;
-use crate::state::lesson::answers::Answers;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::msg::{Msg, Tab};
-use crate::state::storage::{Watcher, watch};
+use crate::web::platform::storage::{read_for_tab, tab_storage, write_for_tab};
 
 /// Prefix of the storage keys for lesson state.
 const LESSON: &str = "lockstep.lesson.";

@@ -2,8 +2,8 @@
 
 use super::Root;
 use super::link::Link;
-use crate::platform::embed::is_embedded;
-use crate::state::msg::{Msg, Tab};
+use crate::app::msg::{Msg, Tab};
+use crate::web::platform::embed::is_embedded;
 
 /// The link parameter that opens the Results view.
 pub(super) const LINK_PARAMETER: &str = "view=results";

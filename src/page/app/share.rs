@@ -6,14 +6,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::{Root, results};
+use crate::app::msg::Msg;
+use crate::base::storage::title_of;
 use crate::i18n::Locale;
 use crate::i18n::panel::new_scenario;
-use crate::platform::clipboard::copy_then;
-use crate::platform::embed::page_url;
-use crate::state::msg::Msg;
-use crate::state::storage::title_of;
-use crate::ui::lazy::{Part, lazy};
-use crate::ui::share::Shared;
+use crate::web::platform::clipboard::copy_then;
+use crate::web::platform::embed::page_url;
+use crate::web::widgets::lazy::{Part, lazy};
+use crate::web::widgets::share::Shared;
 
 /// State of sharing.
 #[derive(Default)]

@@ -9,12 +9,13 @@ use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::Root;
-use crate::platform::real_time;
+use crate::app::msg::Msg;
+use crate::base::slice::{FIRST_SLICE_MS, SLICE_MS, Slice, Status};
+use crate::lesson::divergence::DivergenceSearch;
 use crate::player::SeekKind;
-use crate::state::lesson::divergence::DivergenceSearch;
-use crate::state::msg::{Msg, StepSize};
-use crate::state::slice::{FIRST_SLICE_MS, SLICE_MS, Slice, Status};
-use crate::ui::progress::{Progress, Task, TaskProgress};
+use crate::player::StepSize;
+use crate::web::platform::real_time;
+use crate::web::widgets::progress::{Progress, Task, TaskProgress};
 
 /// Maximum number of messages that wait for a seek. A held key sends steps faster than a heavy run
 /// completes them.

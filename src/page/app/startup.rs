@@ -1,8 +1,8 @@
 //! The time until the page shows the linked run at its final size.
 
 use super::Root;
-use crate::platform::embed::is_embedded;
-use crate::state::lesson::scenario::FIRST;
+use crate::lesson::scenario::FIRST;
+use crate::web::platform::embed::is_embedded;
 
 /// Startup phase.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -4,10 +4,10 @@
 use std::rc::Rc;
 
 use super::Root;
-use crate::platform::media::{is_narrow, is_phone};
-use crate::state::lesson::focus;
-use crate::state::lesson::follower::{Follower, Place};
-use crate::state::msg::Tab;
+use crate::app::msg::Tab;
+use crate::lesson::focus;
+use crate::lesson::follower::{Follower, Place};
+use crate::web::platform::media::{is_narrow, is_phone};
 
 /// The view that a step has opened.
 #[derive(Default)]
@@ -102,7 +102,7 @@ impl Root {
             return None;
         }
         let declared = play.scenario().focus(play.step(), None)?;
-        focus::tab(&declared.view.as_ref()?.value)
+        Tab::of_view(&declared.view.as_ref()?.value)
     }
 
     fn lesson_place(&self) -> Place {

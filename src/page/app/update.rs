@@ -16,17 +16,17 @@ use super::focus_view::is_playground_linked;
 use super::link::{Entry, Link, What};
 use super::persistence::left_at;
 use super::teaching::linked_track;
+use crate::app::focus_view::context as focus_view;
+use crate::app::msg::{Against, Msg, Notice, Start, Tab, With};
+use crate::app::settings;
+use crate::base::storage::title_of;
 use crate::i18n::panel::new_scenario;
-use crate::platform::embed::is_embedded;
+use crate::lesson::question;
+use crate::lesson::question::Relevance;
+use crate::lesson::scenario::{FIRST, FIRST_TEXT, Scenario};
 use crate::player::bookmarks::is_other_scenario;
-use crate::state::focus_view;
-use crate::state::lesson::question;
-use crate::state::lesson::question::Relevance;
-use crate::state::lesson::scenario::{FIRST, FIRST_TEXT, Scenario};
-use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
-use crate::state::settings;
-use crate::state::storage::title_of;
-use crate::ui::focus;
+use crate::web::platform::embed::is_embedded;
+use crate::web::widgets::focus;
 
 impl Root {
     /// Handles every message except animation frames. Returns whether to render.

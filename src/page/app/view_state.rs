@@ -5,9 +5,10 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::{Ms, TopicId};
 use lockstep_sim::world::subject::Subject;
 
-use crate::state::actions::{ActionMenu, LastAction};
-use crate::state::msg::{Msg, Notice, StepSize, Tab};
-use crate::state::selected_violation::SelectedViolation;
+use crate::app::msg::{Msg, Notice, Tab};
+use crate::player::StepSize;
+use crate::run::actions::{ActionMenu, LastAction};
+use crate::run::selected_violation::SelectedViolation;
 
 /// Selection, open panels and other UI state.
 #[derive(Default)]

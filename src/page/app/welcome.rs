@@ -2,13 +2,13 @@
 
 use super::Root;
 use super::link::Link;
-use crate::platform::embed::is_embedded;
-use crate::platform::media::prefers_reduced_motion;
-use crate::platform::storage::{read, write};
+use crate::app::msg::Start;
+use crate::lesson::progress::Progress;
+use crate::lesson::scenes::SceneId;
 use crate::player::Player;
-use crate::state::lesson::progress::Progress;
-use crate::state::lesson::scenes::SceneId;
-use crate::state::msg::Start;
+use crate::web::platform::embed::is_embedded;
+use crate::web::platform::media::prefers_reduced_motion;
+use crate::web::platform::storage::{read, write};
 
 /// Storage key that is set once the user has gone on from the first screen.
 const WELCOMED: &str = "lockstep.welcomed";

@@ -1,8 +1,8 @@
 //! Entry point of the module in a worker.
 
 use super::chunk;
-use crate::platform::worker::{EncodedJob, post, post_failure};
-use crate::state::job::{Job, Report};
+use crate::playground::job::{Job, Report};
+use crate::web::platform::worker::{EncodedJob, post, post_failure};
 
 /// Minimum time between two progress messages, in ms.
 const PROGRESS_MS: f64 = 100.0;

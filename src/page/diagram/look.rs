@@ -4,10 +4,10 @@
 use super::geometry::Rect;
 use super::layout::width;
 use super::text::DiagramText;
+use crate::base::message::{Commits, MessageState};
 use crate::diagram::label_text::LabelText;
 use crate::i18n::Locale;
 use crate::i18n::focus_view::SceneText;
-use crate::state::message::{Commits, MessageState};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Look {

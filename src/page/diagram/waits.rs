@@ -4,7 +4,7 @@ use lockstep_scenario::{Condition, Term, When};
 use lockstep_sim::base::ids::Ms;
 
 use super::contrast::{MIN_SHIFT_MS, Outcome, Outcomes};
-use crate::state::message::MessageState;
+use crate::base::message::MessageState;
 
 /// The time from the send of a message to the listener call that finishes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

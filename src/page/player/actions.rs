@@ -6,11 +6,11 @@ use lockstep_sim::session::Session;
 use lockstep_view::compare::Side;
 
 use super::{EditedSource, Player, SeekKind};
-use crate::state::actions::LastAction;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::run::RunOwner;
-use crate::state::seek::{Seek, Target};
-use crate::state::trail::Pace;
+use crate::lesson::scenario::Scenario;
+use crate::run::actions::LastAction;
+use crate::run::data::RunOwner;
+use crate::run::seek::{Seek, Target};
+use crate::run::trail::Pace;
 
 /// Number of facts above which undo replays the run from its start, in slices. `Session::undo`
 /// checks all remaining facts again and cannot be interrupted.

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_view::compare::Side;
 
 use super::{Pacing, Player};
-use crate::state::trail::Pace;
+use crate::run::trail::Pace;
 
 impl Player {
     /// Advances the animation by one frame. Returns true if the diagram has to be rendered at once.

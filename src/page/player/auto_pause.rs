@@ -8,7 +8,7 @@ use lockstep_view::compare::Side;
 
 use super::passage::End;
 use super::{Pacing, Player};
-use crate::state::msg::StopAt;
+use crate::player::StopAt;
 
 /// The position of playback before an animation frame.
 pub(super) struct Position {

@@ -6,8 +6,9 @@ use std::rc::Rc;
 use lockstep_sim::base::hash::StableHasher;
 use lockstep_sim::base::ids::Ms;
 
+use crate::base::storage;
+use crate::base::storage::{Area, File, Kind, title_of};
 use crate::i18n::clock;
-use crate::state::storage::{self, Area, File, Kind, title_of};
 
 pub(crate) const PREFIX: &str = "lockstep.bookmarks.";
 

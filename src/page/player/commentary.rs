@@ -7,13 +7,13 @@ use lockstep_sim::base::ids::{GroupId, Ms, TopicId};
 use lockstep_view::compare::Side;
 
 use super::Player;
+use crate::base::slice::SLICE_MS;
 use crate::diagram::motion::{MotionText, Narrator};
 use crate::i18n::Locale;
-use crate::state::motion::Playhead;
-use crate::state::playground::{
+use crate::playground::{
     Asked, Counters, Experiment, Headline, Observed, OutcomeText, Present, Report,
 };
-use crate::state::slice::SLICE_MS;
+use crate::run::motion::Playhead;
 
 /// The time between two reports during playback, in real ms. While tokens travel, a report waits
 /// for them for up to the longer time, unless fast playback would leave it far behind.

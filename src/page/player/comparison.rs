@@ -8,9 +8,9 @@ use lockstep_view::compare::Side;
 
 use super::edited_source::{EditedSource, end_of, text_of};
 use super::{Player, SeekKind};
-use crate::state::lesson::scenario::Scenario;
-use crate::state::run::RunOwner;
-use crate::state::seek::{Seek, Target};
+use crate::lesson::scenario::Scenario;
+use crate::run::data::RunOwner;
+use crate::run::seek::{Seek, Target};
 
 /// The second run of a comparison.
 pub(crate) struct SecondRun {

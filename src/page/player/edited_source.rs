@@ -7,7 +7,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
 
-use crate::state::lesson::scenario::Scenario;
+use crate::lesson::scenario::Scenario;
 
 /// How long a run continues after a manual fault, in ms. A takeover can take the heartbeat timeout
 /// of 120 s, followed by a rebalance.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 
 use super::Player;
-use crate::state::actions::LastAction;
+use crate::run::actions::LastAction;
 
 /// A step that the app has to take after the run has changed.
 #[derive(Clone, Debug, PartialEq)]

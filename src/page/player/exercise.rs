@@ -7,11 +7,11 @@ use lockstep_scenario::{Evidence, achieved, solution, solution_with};
 use lockstep_sim::base::ids::Ms;
 
 use super::Player;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::lesson::slider::{Slider, Timing};
-use crate::state::lesson::verdict::{Choice, ExerciseState, Verdict};
-use crate::state::luck::{GoalCheck, OrderMarks, RowMark, Standing, Variation, WholeRun};
-use crate::state::slice::SLICE_MS;
+use crate::base::slice::SLICE_MS;
+use crate::lesson::luck::{GoalCheck, OrderMarks, RowMark, Standing, Variation, WholeRun};
+use crate::lesson::scenario::Scenario;
+use crate::lesson::slider::{Slider, Timing};
+use crate::lesson::verdict::{Choice, ExerciseState, Verdict};
 
 /// While the playground plays, the goal is tested again after this much simulated time.
 const RECHECK_MS: Ms = 1_000;

@@ -7,8 +7,8 @@ use lockstep_sim::world::subject::Subject;
 
 use super::Player;
 use super::auto_pause::{past, stops};
-use crate::state::msg::StopAt;
-use crate::state::slice::{EVENTS_PER_UNIT, SLICE_MS, Status};
+use crate::base::slice::{EVENTS_PER_UNIT, SLICE_MS, Status};
+use crate::player::StopAt;
 
 /// The user's choices that can hold or pause playback.
 #[derive(Clone, Copy)]

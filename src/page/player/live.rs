@@ -6,9 +6,9 @@ use lockstep_sim::base::ids::Ms;
 
 use super::passage::{End, Playing};
 use super::{Pacing, Player};
-use crate::state::clock::LONGEST_FRAME_MS;
-use crate::state::motion::{Interest, Moment, Playhead, Upcoming};
-use crate::state::slice::FIRST_SLICE_MS;
+use crate::base::clock::LONGEST_FRAME_MS;
+use crate::base::slice::FIRST_SLICE_MS;
+use crate::run::motion::{Interest, Moment, Playhead, Upcoming};
 
 /// Without a passage, a skip stops this long before the change, so that the user sees it.
 const LEAD_IN_MS: Ms = 400;

@@ -21,6 +21,7 @@ mod questions;
 mod scenes;
 mod screen;
 mod seeking;
+mod stepping;
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
@@ -34,15 +35,15 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use lockstep_view::compare::{Runs, Side};
 
-use crate::state::clock::Clock;
-use crate::state::history::History;
-use crate::state::lesson::answers::Answers;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::lesson::scenes::{SceneId, Tour};
-use crate::state::msg::StopAt;
-use crate::state::playground::Replay;
-use crate::state::run::{RunData, RunHandle, RunOwner};
-use crate::state::slice::Slice;
+use crate::base::clock::Clock;
+use crate::base::history::History;
+use crate::base::slice::Slice;
+use crate::lesson::answers::Answers;
+use crate::lesson::scenario::Scenario;
+use crate::lesson::scenes::{SceneId, Tour};
+use crate::playground::Replay;
+use crate::run::data::{RunData, RunHandle, RunOwner};
+pub(crate) use stepping::{StepSize, StopAt};
 
 use bookmarks::Bookmarks;
 pub(crate) use commentary::Viewpoint;
@@ -108,7 +109,7 @@ impl Player {
     /// Creates a paused player at the start of a scenario, with the browser's clock.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn new(scenario: Rc<Scenario>) -> Self {
-        Self::with_real_time(scenario, crate::platform::real_time::now_ms)
+        Self::with_real_time(scenario, crate::web::platform::real_time::now_ms)
     }
 
     /// Creates a paused player at the start of a scenario.

@@ -8,8 +8,8 @@ use lockstep_view::compare::{Runs, Side};
 use lockstep_view::log::is_decision;
 
 use super::{Player, SeekKind};
-use crate::state::msg::StepSize;
-use crate::state::seek::{Seek, Target};
+use crate::player::StepSize;
+use crate::run::seek::{Seek, Target};
 
 impl Player {
     pub(crate) fn is_playing(&self) -> bool {

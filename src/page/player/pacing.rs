@@ -4,8 +4,9 @@ use lockstep_scenario::Lang;
 use lockstep_sim::base::ids::Ms;
 
 use super::Player;
-use crate::state::guide::{GUIDED, reading_ms};
-use crate::state::storage::{self, Area};
+use crate::base::storage;
+use crate::base::storage::Area;
+use crate::run::guide::{GUIDED, reading_ms};
 
 /// Session storage key of the user's choice between guided and fixed pacing.
 const PACING_KEY: &str = "lockstep.pacing";

@@ -6,14 +6,14 @@ use lockstep_sim::base::ids::Ms;
 
 use super::Player;
 use super::live::Gap;
+use crate::base::slice::FIRST_SLICE_MS;
 use crate::diagram::motion::interest;
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::Cue;
 use crate::i18n::Locale;
-use crate::state::lesson::stops::{Stop, locate, stops};
-use crate::state::motion::{Lookahead, Motion, Passage, Playhead};
-use crate::state::msg::StopAt;
-use crate::state::slice::FIRST_SLICE_MS;
+use crate::lesson::stops::{Stop, locate, stops};
+use crate::player::StopAt;
+use crate::run::motion::{Lookahead, Motion, Passage, Playhead};
 
 /// Most recorded events that a passage waits for, if a seek to its start is still on its way.
 const MAX_AWAITED_EVENTS: u32 = 20_000;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 
 use super::Player;
-use crate::state::lesson::answers::Answers;
-use crate::state::msg::StopAt;
+use crate::lesson::answers::Answers;
+use crate::player::StopAt;
 
 impl Player {
     /// Returns the user's answers and revealed hints.

@@ -6,8 +6,8 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 
 use super::{Player, session};
-use crate::state::clock::LONGEST_FRAME_MS;
-use crate::state::lesson::scenes::{OPENING, OUTCOME_MS, Phase, SceneId, Tour, Welcome};
+use crate::base::clock::LONGEST_FRAME_MS;
+use crate::lesson::scenes::{OPENING, OUTCOME_MS, Phase, SceneId, Tour, Welcome};
 
 /// The real time for which the tour shows a button before it presses that.
 const BUTTON_MS: f64 = 2_500.0;

@@ -1,8 +1,8 @@
 //! The screen on which a run plays, as far as it affects playback.
 
 use super::Player;
-use crate::state::msg::StopAt;
-use crate::state::opened::Opened;
+use crate::player::StopAt;
+use crate::run::opened::Opened;
 
 #[derive(Default)]
 pub(super) struct Screen {

@@ -3,9 +3,9 @@
 use lockstep_sim::base::ids::Ms;
 
 use super::Player;
-use crate::state::seek::Seek;
-use crate::state::slice::{FIRST_SLICE_MS, SLICE_MS, Status};
-use crate::state::trail::Pace;
+use crate::base::slice::{FIRST_SLICE_MS, SLICE_MS, Status};
+use crate::run::seek::Seek;
+use crate::run::trail::Pace;
 
 /// Facts that one unit of work adds to the timeline, the history and the fact index.
 const FACTS_PER_UNIT: usize = 512;

@@ -7,9 +7,9 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_view::compare::Side;
 
 use super::{Effect, Player, SecondRun};
-use crate::state::actions::LastAction;
-use crate::state::history::{History, Version};
-use crate::state::lesson::scenario::Scenario;
+use crate::base::history::{History, Version};
+use crate::lesson::scenario::Scenario;
+use crate::run::actions::LastAction;
 
 impl Player {
     pub(crate) fn history(&self) -> &History {

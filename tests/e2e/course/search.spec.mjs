@@ -1,4 +1,4 @@
-// The search of the course page. Its ranking is tested natively, in src/page/state/search.
+// The search of the course page. Its ranking is tested natively, in src/page/teaching/search.
 import { expect, test } from '../page.mjs';
 
 test.use({ viewport: { width: 1366, height: 650 } });

@@ -9,7 +9,7 @@ import { expect, pause, state, test, until } from '../page.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-const SHOP = readFileSync(new URL('../../../src/page/state/playground/starter.scn', import.meta.url), 'utf8');
+const SHOP = readFileSync(new URL('../../../src/page/playground/starter.scn', import.meta.url), 'utf8');
 const CRASH = ['at 2100ms p1 sends A1', 'at 3s c1 crashes', 'at 20s p1 sends A2', 'at 25s p1 sends B1'];
 
 const linkedSource = (page) => decodeURIComponent(page.url());

@@ -39,7 +39,7 @@ fn constant(row: &str) -> Option<u64> {
         "Events simulated to verify a fix" => MAX_BRANCH_EVENTS.into(),
         // This crate cannot depend on the page.
         "File opened in the page" => {
-            let source = read("src/page/ui/workbench/panel/files.rs");
+            let source = read("src/page/web/screens/workbench/panel/files.rs");
             let line = source.lines().find(|line| line.contains("const MAX_BYTES"))?;
             number(line.split_once('=')?.1)?
         }

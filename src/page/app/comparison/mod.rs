@@ -1,5 +1,6 @@
 //! Side-by-side comparison: the second run's view state and the search for the first divergence.
 
+pub(crate) mod frame;
 #[cfg(target_arch = "wasm32")]
 mod update;
 
@@ -13,15 +14,15 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Comparison, Differences, Side};
 
-use crate::platform::real_time;
+use crate::app::comparison::frame::{ComparisonFrame, ComparisonOwner};
+use crate::app::frame::Frame;
+use crate::app::msg::{Against, Notice};
+use crate::base::slice::{EVENTS_PER_UNIT, SLICE_MS, Slice, Status};
+use crate::lesson::divergence::comparison_percent;
+use crate::lesson::scenario::Scenario;
 use crate::player::{Player, session};
-use crate::state::comparison::{ComparisonFrame, ComparisonOwner};
-use crate::state::frame::Frame;
-use crate::state::lesson::divergence::comparison_percent;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::msg::{Against, Notice};
-use crate::state::selected_violation::SelectedViolation;
-use crate::state::slice::{EVENTS_PER_UNIT, SLICE_MS, Slice, Status};
+use crate::run::selected_violation::SelectedViolation;
+use crate::web::platform::real_time;
 
 /// View state of the second run and cached comparison results.
 pub(crate) struct ComparisonState {

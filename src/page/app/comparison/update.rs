@@ -9,11 +9,11 @@ use super::ComparisonState;
 use crate::app::Root;
 use crate::app::fetch::{fetch_comparison, fetch_lesson};
 use crate::app::link::{Entry, Link};
+use crate::app::msg::{Against, Msg, Notice, Start, Tab, With};
 use crate::app::slices::addressed;
 use crate::player::SecondRun;
-use crate::state::actions::ActionMenu;
-use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
-use crate::state::selected_violation::SelectedViolation;
+use crate::run::actions::ActionMenu;
+use crate::run::selected_violation::SelectedViolation;
 
 impl Root {
     /// Starts the comparison that a link requests.

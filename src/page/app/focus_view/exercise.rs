@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use crate::app::Root;
 use crate::app::link::Entry;
+use crate::app::msg::Start;
+use crate::lesson::stops::Stop;
+use crate::lesson::verdict::{Choice, ExerciseState};
 use crate::player::Exercise;
-use crate::state::lesson::stops::Stop;
-use crate::state::lesson::verdict::{Choice, ExerciseState};
-use crate::state::msg::Start;
-use crate::ui::focus;
+use crate::web::widgets::focus;
 
 impl Root {
     pub(in crate::app) fn solve(&mut self, is_solved: bool) {

@@ -1,5 +1,6 @@
 //! The app's side of the focus view: its state, its requests and its page.
 
+pub(crate) mod context;
 mod exercise;
 mod navigation;
 mod screen;
@@ -10,23 +11,25 @@ use yew::prelude::*;
 
 use super::Root;
 use super::component::RootMsg;
+use crate::app::focus_view::context::{Card, FocusView, Request, Screen, TIMELINE_STEPS};
+use crate::app::frame::Frame;
+use crate::app::playground::context as playground;
+use crate::app::playground::context::Playground;
+use crate::app::setup::context::Setup;
+use crate::app::teaching::context as teaching;
+use crate::app::teaching::context::Teaching;
 use crate::i18n::Locale;
-use crate::platform::embed::is_embedded;
-use crate::platform::paint::Painter;
+use crate::lesson::action::Action;
+use crate::lesson::catalogue::next_of;
+use crate::lesson::scenes::SceneId;
+use crate::lesson::stops::Stop;
+use crate::lesson::verdict::ExerciseState;
 use crate::player::{Exercise, Player};
-use crate::state::focus_view::{Card, FocusView, Request, Screen, TIMELINE_STEPS};
-use crate::state::frame::Frame;
-use crate::state::lesson::action::Action;
-use crate::state::lesson::catalogue::next_of;
-use crate::state::lesson::scenes::SceneId;
-use crate::state::lesson::stops::Stop;
-use crate::state::lesson::verdict::ExerciseState;
-use crate::state::opened::Opened;
-use crate::state::playground::context::{self as playground, Playground};
-use crate::state::setup::Setup;
-use crate::state::teaching::context::{self as teaching, Teaching};
-use crate::ui::run_page::RunPage;
-use crate::ui::token::Patterns;
+use crate::run::opened::Opened;
+use crate::web::platform::embed::is_embedded;
+use crate::web::platform::paint::Painter;
+use crate::web::screens::run_page::RunPage;
+use crate::web::widgets::token::Patterns;
 
 pub(super) use screen::{follow_course, is_playground_linked};
 
@@ -127,7 +130,7 @@ impl Root {
             }
             Request::ShowCode(is_open) => {
                 if !is_open {
-                    crate::ui::focus::first_seen(&[crate::ui::code::BUTTON]);
+                    crate::web::widgets::focus::first_seen(&[crate::web::screens::code::BUTTON]);
                 }
                 self.focus.code = is_open.then(|| self.play.scenario().program.title.en.clone());
             }

@@ -7,14 +7,14 @@ use lockstep_sim::base::ids::Ms;
 use crate::app::Root;
 use crate::app::component::RootMsg;
 use crate::app::link::Entry;
-use crate::platform::embed::is_embedded;
+use crate::app::msg::{Msg, Start};
+use crate::app::teaching::context::{Dialog, Request};
+use crate::lesson::catalogue::{LessonPosition, next_of};
+use crate::lesson::resume::ResumePoint;
+use crate::lesson::stops::{Stop, locate, place, stops};
+use crate::lesson::verdict::Choice;
 use crate::player::Exercise;
-use crate::state::lesson::catalogue::{LessonPosition, next_of};
-use crate::state::lesson::resume::ResumePoint;
-use crate::state::lesson::stops::{Stop, locate, place, stops};
-use crate::state::lesson::verdict::Choice;
-use crate::state::msg::{Msg, Start};
-use crate::state::teaching::context::{Dialog, Request};
+use crate::web::platform::embed::is_embedded;
 
 /// Virtual time shown before the point at which a solved run diverges from the lesson.
 const LEAD_IN_MS: Ms = 500;

@@ -1,12 +1,12 @@
 //! The choice between the focus view and the workbench.
 
 use crate::app::Root;
+use crate::app::focus_view::context::Screen;
 use crate::app::link::{Entry, Link, PLAYGROUND};
-use crate::platform::embed::{is_embedded, option};
-use crate::platform::media::is_phone;
-use crate::platform::storage::{read, read_for_tab, write, write_for_tab};
-use crate::state::focus_view::Screen;
-use crate::state::msg::{Msg, Start, Tab};
+use crate::app::msg::{Msg, Start, Tab};
+use crate::web::platform::embed::{is_embedded, option};
+use crate::web::platform::media::is_phone;
+use crate::web::platform::storage::{read, read_for_tab, write, write_for_tab};
 
 /// Storage keys of the user's choices for lessons and for slides.
 const LESSON_SCREEN: &str = "lockstep.layout";

@@ -5,17 +5,17 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 
 use crate::app::Root;
+use crate::app::focus_view::context::Screen;
 use crate::app::link::{Entry, Link};
+use crate::app::msg::{Msg, Start};
+use crate::base::history::{History, Version};
+use crate::base::storage::title_of;
 use crate::i18n::live::ChallengeText;
-use crate::platform::storage::{read_for_tab, write_for_tab};
-use crate::state::focus_view::Screen;
-use crate::state::history::{History, Version};
-use crate::state::lesson::answers::Answers;
-use crate::state::lesson::resume::ResumePoint;
-use crate::state::msg::{Msg, Start};
-use crate::state::playground::{Challenge, NEW_SHOP, Origin, STARTER_READY_MS, SavedRun, Task};
-use crate::state::storage::title_of;
-use crate::state::teaching::challenge_number;
+use crate::lesson::answers::Answers;
+use crate::lesson::resume::ResumePoint;
+use crate::playground::{Challenge, NEW_SHOP, Origin, STARTER_READY_MS, SavedRun, Task};
+use crate::teaching::challenge_number;
+use crate::web::platform::storage::{read_for_tab, write_for_tab};
 
 /// Session storage key of a teacher's challenge without the user's actions, which the address mixes
 /// into its source.

@@ -1,6 +1,7 @@
 //! The app's side of the playground: it passes requests and frames to the [`Controller`], and builds
 //! the context. The first module reaches this code only through the chunk's table.
 
+pub(crate) mod context;
 mod entry;
 mod place;
 mod runs;
@@ -13,15 +14,15 @@ use yew::prelude::*;
 
 use super::Root;
 use super::component::RootMsg;
+use crate::app::focus_view::context as focus_view;
+use crate::app::focus_view::context::Screen;
+use crate::app::msg::{Msg, Tab};
+use crate::app::playground::context::{Playground, Request};
+use crate::base::history::Version;
+use crate::lesson::stops::Stop;
 use crate::player::{Controller, Player, Redraw, Viewpoint};
-use crate::state::focus_view;
-use crate::state::focus_view::Screen;
-use crate::state::history::Version;
-use crate::state::lesson::stops::Stop;
-use crate::state::msg::{Msg, Tab};
-use crate::state::playground::Origin;
-use crate::state::playground::context::{Playground, Request};
-use crate::ui::focus;
+use crate::playground::Origin;
+use crate::web::widgets::focus;
 
 pub(super) struct PlaygroundState {
     controller: Controller,

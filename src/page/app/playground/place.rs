@@ -1,15 +1,15 @@
 //! The playground's title and back button, which all views of its run show.
 
 use crate::app::Root;
+use crate::app::setup::context::{Exit, Place};
 use crate::i18n::live::ChallengeText;
-use crate::state::lesson::catalogue::LessonPosition;
-use crate::state::lesson::scenario::lang;
-use crate::state::playground::{Challenge, Task};
-use crate::state::setup::{Exit, Place};
-use crate::state::teaching::challenge_number;
-use crate::ui::page_header::HeaderText;
-use crate::ui::presenter::WorkshopText;
-use crate::ui::welcome::text::WelcomeText;
+use crate::lesson::catalogue::LessonPosition;
+use crate::lesson::scenario::lang;
+use crate::playground::{Challenge, Task};
+use crate::teaching::challenge_number;
+use crate::web::screens::page_header::HeaderText;
+use crate::web::screens::presenter::WorkshopText;
+use crate::web::screens::welcome::text::WelcomeText;
 
 impl Root {
     pub(in crate::app) fn playground_place(&self) -> Option<Place> {

@@ -3,9 +3,9 @@
 
 use crate::app::Root;
 use crate::app::link::Link;
-use crate::platform::embed::is_embedded;
-use crate::state::msg::Start;
-use crate::state::playground::{Notice, Question, SavedRun};
+use crate::app::msg::Start;
+use crate::playground::{Notice, Question, SavedRun};
+use crate::web::platform::embed::is_embedded;
 
 impl Root {
     pub(super) fn ask_by_id(&mut self, id: String) {

@@ -7,11 +7,11 @@ use yew::Callback;
 
 use super::drawing::OffscreenRun;
 use crate::app::Root;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::lesson::stops::Stop;
-use crate::state::teaching::clip::{Caption, ClipRange, ClipStatus, MAX_CLIP_MINUTES};
-use crate::ui::diagram::motion_text;
-use crate::ui::export::ClipWriter;
+use crate::lesson::scenario::Scenario;
+use crate::lesson::stops::Stop;
+use crate::teaching::clip::{Caption, ClipRange, ClipStatus, MAX_CLIP_MINUTES};
+use crate::web::diagram::motion_text;
+use crate::web::screens::export::ClipWriter;
 
 const FRAME_MS: u32 = 80;
 

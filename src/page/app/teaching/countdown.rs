@@ -3,8 +3,8 @@
 use js_sys::Date;
 
 use super::TeachingState;
-use crate::platform::storage::{read_for_tab, write_for_tab};
-use crate::state::teaching::stopwatch::Stopwatch;
+use crate::teaching::stopwatch::Stopwatch;
+use crate::web::platform::storage::{read_for_tab, write_for_tab};
 
 /// Session storage key of the timed item's index and its timer, by line.
 const COUNTDOWN: &str = "lockstep.countdown";

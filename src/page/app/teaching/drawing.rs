@@ -9,19 +9,19 @@ use yew::Callback;
 
 use crate::app::Root;
 use crate::app::build_frame::frame;
+use crate::app::frame::Frame;
+use crate::app::settings::Settings;
+use crate::app::teaching::context::Drawing;
 use crate::app::view_state::ViewState;
 use crate::diagram::outline::Outline;
+use crate::lesson::focus;
+use crate::lesson::follower::Follower;
+use crate::lesson::scenario::Scenario;
+use crate::lesson::slides::Slide;
+use crate::lesson::stops::Stop;
 use crate::player::Player;
-use crate::state::frame::Frame;
-use crate::state::lesson::focus;
-use crate::state::lesson::follower::Follower;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::lesson::stops::Stop;
-use crate::state::opened::Opened;
-use crate::state::settings::Settings;
-use crate::state::teaching::context::Drawing;
-use crate::state::teaching::slides::Slide;
-use crate::ui::diagram::Stills;
+use crate::run::opened::Opened;
+use crate::web::diagram::Stills;
 
 /// The diagram area of a 1280 x 720 slide, in px.
 const SLIDE_SIZE: (u32, u32) = (1_280, 480);

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use super::drawing::draw;
 use crate::app::Root;
-use crate::state::msg::{Msg, Theme};
-use crate::state::settings::Settings;
-use crate::state::teaching::context::{Diagrams, Dialog, Handout, Request};
-use crate::state::teaching::course::Course;
-use crate::ui::track::illustrated;
+use crate::app::msg::{Msg, Theme};
+use crate::app::settings::Settings;
+use crate::app::teaching::context::{Diagrams, Dialog, Handout, Request};
+use crate::teaching::course::Course;
+use crate::web::screens::track::illustrated;
 
 impl Root {
     pub(super) fn open_handout(&mut self, course: Rc<Course>) {

@@ -3,11 +3,11 @@
 use super::linked_track;
 use crate::app::Root;
 use crate::app::fetch::fetch_text;
-use crate::state::teaching::context::{Dialog, Request};
-use crate::state::teaching::joined::JoinedTrack;
-use crate::state::teaching::track::Track;
-use crate::state::teaching::track::participants::{is_file, parse_list};
-use crate::ui::track::ParticipantsText;
+use crate::app::teaching::context::{Dialog, Request};
+use crate::teaching::joined::JoinedTrack;
+use crate::teaching::track::Track;
+use crate::teaching::track::participants::{is_file, parse_list};
+use crate::web::screens::track::ParticipantsText;
 
 impl Root {
     /// Whether the URL names a list that is open. That address stays, because participants bookmark

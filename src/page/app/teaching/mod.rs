@@ -1,6 +1,7 @@
 //! Handling of teaching [`Request`]s: presentation, tracks, the notes window and handouts.
 
 mod clip;
+pub(crate) mod context;
 mod countdown;
 mod drawing;
 mod handout;
@@ -21,15 +22,15 @@ use yew::prelude::*;
 
 use super::Root;
 use super::link::Entry;
-use crate::platform::popup::Popup;
-use crate::state::frame::Frame;
-use crate::state::teaching::context::{Request, Teaching};
-use crate::state::teaching::results::Status;
-use crate::state::teaching::slides::Slide;
-use crate::state::teaching::stopwatch::Stopwatch;
-use crate::state::teaching::track::link::LinkedSlide;
-use crate::ui::presenter::{AddressDialog, Notes};
-use crate::ui::track::{HandoutPage, TeachingDialog};
+use crate::app::frame::Frame;
+use crate::app::teaching::context::{Request, Teaching};
+use crate::lesson::results::Status;
+use crate::lesson::slides::Slide;
+use crate::teaching::stopwatch::Stopwatch;
+use crate::teaching::track::link::LinkedSlide;
+use crate::web::platform::popup::Popup;
+use crate::web::screens::presenter::{AddressDialog, Notes};
+use crate::web::screens::track::{HandoutPage, TeachingDialog};
 
 pub(super) use loading::linked_track;
 

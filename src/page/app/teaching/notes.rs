@@ -4,12 +4,12 @@ use js_sys::Date;
 
 use super::TeachingState;
 use super::resume::is_reload;
+use crate::app::teaching::context::Request;
 use crate::i18n::Locale;
-use crate::platform::popup::Popup;
-use crate::platform::storage::{read_for_tab, write_for_tab};
-use crate::state::teaching::context::Request;
-use crate::state::teaching::stopwatch::Stopwatch;
-use crate::ui::presenter::WorkshopText;
+use crate::teaching::stopwatch::Stopwatch;
+use crate::web::platform::popup::Popup;
+use crate::web::platform::storage::{read_for_tab, write_for_tab};
+use crate::web::screens::presenter::WorkshopText;
 
 /// Session storage key of the timer in the notes window. It is empty while that is closed.
 const NOTES: &str = "lockstep.notes";

@@ -1,12 +1,12 @@
 //! Opens the lesson that the lesson form has made, and presents, shares or stores it.
 
 use crate::app::Root;
+use crate::app::focus_view::context::Screen;
 use crate::app::link::Entry;
-use crate::state::focus_view::Screen;
-use crate::state::msg::{Msg, Start};
-use crate::state::opened::Opened;
-use crate::state::teaching::context::{Dialog, LessonUse};
-use crate::state::teaching::draft::FinishedLesson;
+use crate::app::msg::{Msg, Start};
+use crate::app::teaching::context::{Dialog, LessonUse};
+use crate::run::opened::Opened;
+use crate::teaching::draft::FinishedLesson;
 
 impl Root {
     pub(super) fn open_own_lesson(&mut self, source: &str, earlier: &str, purpose: LessonUse) {

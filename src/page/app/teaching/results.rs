@@ -1,10 +1,10 @@
 //! Recording of a learner's results. A presenter's answers are the audience's and do not count.
 
 use crate::app::Root;
-use crate::state::lesson::catalogue::LessonPosition;
-use crate::state::lesson::progress::{Mark, Progress};
-use crate::state::teaching::results::Status;
-use crate::state::teaching::store;
+use crate::lesson::catalogue::LessonPosition;
+use crate::lesson::progress::{Mark, Progress};
+use crate::lesson::result_store;
+use crate::lesson::results::Status;
 
 impl Root {
     /// Returns the result id of the open scenario if it is a teacher's lesson in the current track.
@@ -25,7 +25,9 @@ impl Root {
         let id = Some(play.scenario().id.to_string()).filter(|id| !id.is_empty());
         let id = id.or_else(|| self.own_lesson_id()).filter(|_| counts);
         if let Some((id, choice)) = id.zip(choice) {
-            store::update_results(|results| results.answer(&id, ask as u32 + 1, choice.right));
+            result_store::update_results(|results| {
+                results.answer(&id, ask as u32 + 1, choice.right)
+            });
         }
     }
 
@@ -55,7 +57,7 @@ impl Root {
         let status = if is_done { Status::Completed } else { Status::Started };
         let reached = Some((play.run_number(), status));
         if std::mem::replace(&mut self.teaching.recorded, reached) != reached {
-            store::update_results(|results| {
+            result_store::update_results(|results| {
                 results.reach(&id, status);
             });
         }

@@ -4,10 +4,10 @@ use super::slide_link::linked_slide;
 use crate::app::Root;
 use crate::app::component::RootMsg;
 use crate::app::link::Link;
-use crate::platform::storage::{read_for_tab, tab_storage, write_for_tab};
-use crate::state::msg::Msg;
-use crate::state::teaching::context::Request;
-use crate::state::teaching::position::Position;
+use crate::app::msg::Msg;
+use crate::app::teaching::context::Request;
+use crate::teaching::position::Position;
+use crate::web::platform::storage::{read_for_tab, tab_storage, write_for_tab};
 
 /// Session storage key of the slide at which the page was left: its index, whether the track
 /// reproduces it, and the address, by line.

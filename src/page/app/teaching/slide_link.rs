@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use crate::app::Root;
 use crate::app::link::{self, Entry, MAX_FRAGMENT_LEN};
-use crate::state::msg::Msg;
-use crate::state::teaching::position::Position;
-use crate::state::teaching::slides::SlideKind;
-use crate::state::teaching::track::Track;
-use crate::state::teaching::track::link::{self as track_link, LinkedSlide};
-use crate::ui::focus;
+use crate::app::msg::Msg;
+use crate::lesson::slides::SlideKind;
+use crate::teaching::position::Position;
+use crate::teaching::track::Track;
+use crate::teaching::track::link as track_link;
+use crate::teaching::track::link::LinkedSlide;
+use crate::web::widgets::focus;
 
 /// Returns the slide that the page's URL names.
 pub(super) fn linked_slide() -> Option<LinkedSlide> {

@@ -5,14 +5,14 @@ use std::rc::Rc;
 use crate::app::Root;
 use crate::app::fetch::fetch_lesson;
 use crate::app::link::{Entry, Link};
+use crate::app::msg::{Msg, Start, Tab};
 use crate::app::step_view::StepViews;
-use crate::state::lesson::catalogue::next_of;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::msg::{Msg, Start, Tab};
-use crate::state::teaching::context::{Dialog, Request};
-use crate::state::teaching::joined::JoinedTrack;
-use crate::state::teaching::position::Position;
-use crate::state::teaching::slides::{Ending, Slide, SlideKind, locate, slides_with};
+use crate::app::teaching::context::{Dialog, Request};
+use crate::lesson::catalogue::next_of;
+use crate::lesson::scenario::Scenario;
+use crate::lesson::slides::{Ending, Slide, SlideKind, locate, slides_with};
+use crate::teaching::joined::JoinedTrack;
+use crate::teaching::position::Position;
 
 impl Root {
     pub(in crate::app) fn position(&self) -> Position {

@@ -2,7 +2,7 @@
 
 use crate::app::Root;
 use crate::app::link::{Entry, Link};
-use crate::state::teaching::context::Dialog;
+use crate::app::teaching::context::Dialog;
 
 impl Root {
     fn shows_summary(&self) -> bool {

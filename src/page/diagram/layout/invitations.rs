@@ -7,7 +7,7 @@ use super::callout::is_content;
 use super::{Align, Anchor, Area as _, Context, Item, Picture, Shape, Slot, Style};
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::{Invitation, Target};
-use crate::state::lesson::action::ActionText;
+use crate::lesson::action::ActionText;
 
 /// The widths that a button needs beside its label, with an icon and without.
 const ACTION_EXTRA_EM: f64 = 2.9;

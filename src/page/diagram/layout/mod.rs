@@ -40,10 +40,10 @@ pub(crate) use transition::Transition;
 
 use super::scene::{Cue, Scene, Status};
 use super::text::DiagramText;
+use crate::base::deferred::Deferred;
 use crate::diagram::label_text::LabelText;
 use crate::i18n::Locale;
 use crate::i18n::focus_view::SceneText;
-use crate::state::deferred::Deferred;
 
 /// A timeline or a chart leaves a slide's diagram less than this height. It is then scaled down to
 /// fit, whereas any other keeps the size of its text.

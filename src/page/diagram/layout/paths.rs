@@ -12,7 +12,7 @@ use super::transit;
 use super::wire::Wire;
 use crate::diagram::geometry::{Point, Rect, length};
 use crate::diagram::scene::ShelfKind;
-use crate::state::activity::LegKind;
+use crate::run::activity::LegKind;
 
 /// Returns the stops of a leg of a series inside an open node, from the pictures before and after it.
 pub(super) type InnerPath = fn(&Leg, &str, &Picture, &Picture) -> Option<Vec<Point>>;

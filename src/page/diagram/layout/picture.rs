@@ -13,9 +13,9 @@ use super::metrics::Metrics;
 use super::paths::InnerPath;
 use super::text::{truncated, width};
 use super::wire::Wire;
+use crate::base::message::MessageState;
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::scene::{Chip, Link, ShelfKind, Status, Target, Tone, Words};
-use crate::state::message::MessageState;
 
 /// A laid-out scene.
 #[derive(Clone, Debug)]

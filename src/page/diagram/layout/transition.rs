@@ -12,9 +12,9 @@ use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::world::subject::Subject;
 
 use super::{Anchor, Area as _, Item, Metrics, Picture, Shape, Slot};
+use crate::base::message::MessageState;
 use crate::diagram::geometry::{Point, Rect, ease, lerp, share_of};
-use crate::state::message::MessageState;
-use crate::state::motion::TRANSITION_MS;
+use crate::run::motion::TRANSITION_MS;
 
 /// Real time between two messages that are blocked or released, and the most for all of them.
 const TURN_MS: f64 = 300.0;

@@ -8,7 +8,7 @@ use lockstep_view::itinerary::Leg;
 use crate::diagram::geometry::{Point, Rect, along, ease, length, lerp, share_of};
 use crate::diagram::layout::{Area as _, Item, Shape};
 use crate::diagram::svg::Path;
-use crate::state::motion::{ANSWER_ENDS, ANSWER_STARTS, Decision};
+use crate::run::motion::{ANSWER_ENDS, ANSWER_STARTS, Decision};
 
 /// The part of its time in which a sprite appears, and in which it disappears.
 const FADE: f64 = 0.1;

@@ -12,7 +12,7 @@ use crate::diagram::layout::{
 };
 use crate::diagram::scene::{Source, Target};
 use crate::i18n::focus_view::SceneText;
-use crate::state::motion::{Action, Decision, Kind, Request, Wait};
+use crate::run::motion::{Action, Decision, Kind, Request, Wait};
 
 /// More signs at once would hide the diagram.
 const MAX_SIGNS: usize = 8;

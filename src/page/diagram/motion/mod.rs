@@ -20,10 +20,10 @@ use super::geometry::Rect;
 use super::layout::{Anchor, Picture, Transition, Viewport};
 use super::outline::Outline;
 use super::scene::{Cue, Scene, Source};
-use crate::state::activity::LegKind;
-use crate::state::deferred::Deferred;
-use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Action, Decision, Interest, Motion};
+use crate::base::deferred::Deferred;
+use crate::lesson::stops::Stop;
+use crate::run::activity::LegKind;
+use crate::run::motion::{Action, Decision, Interest, Motion};
 
 pub(crate) use animation::{Animation, Cause, Sprite};
 pub(crate) use continuity::{Choice, Continuity, ViewConditions};

@@ -10,10 +10,10 @@ use lockstep_view::itinerary::{Leg, Station};
 
 use super::MotionText;
 use crate::i18n::focus_view::SceneText;
-use crate::state::lesson::scenario::{Scenario, lang};
-use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Action, Decision, Kind, Line, Motion, Playhead, Request};
-use crate::state::system::is_scripted;
+use crate::lesson::scenario::{Scenario, lang};
+use crate::lesson::stops::Stop;
+use crate::run::motion::{Action, Decision, Kind, Line, Motion, Playhead, Request};
+use crate::run::system::is_scripted;
 
 /// Most messages or queues that a line names.
 const MAX_NAMES: usize = 3;

@@ -7,9 +7,9 @@ use crate::diagram::layout::Viewport;
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::{Cue, Source};
 use crate::i18n::Locale;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::lesson::stops::Stop;
-use crate::state::run::RunData;
+use crate::lesson::scenario::Scenario;
+use crate::lesson::stops::Stop;
+use crate::run::data::RunData;
 
 /// The part of a run that is drawn, and the way to draw it.
 #[derive(Clone, Copy)]

@@ -10,8 +10,8 @@ use super::{Animation, Cause, Drawing, transition};
 use crate::diagram::geometry::share_of;
 use crate::diagram::layout::{Picture, Transition, Viewport};
 use crate::diagram::scene::{Cue, Source};
-use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Action, Motion, Node, Passage, Playhead};
+use crate::lesson::stops::Stop;
+use crate::run::motion::{Action, Motion, Node, Passage, Playhead};
 
 /// A transition, and the positions in a passage during which it plays.
 pub(super) struct Entry {

@@ -7,7 +7,7 @@ use crate::diagram::label_text::LabelText;
 use crate::diagram::text::{DiagramText, duration};
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::{catalogue, span};
-use crate::state::motion::{Decision, Kind, Request};
+use crate::run::motion::{Decision, Kind, Request};
 
 catalogue! {
     MotionText;

@@ -6,13 +6,13 @@ use lockstep_view::diagram::NO_HUE;
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::animation::{Animation, Cause, Effect, Token, ring};
+use crate::base::message::MessageState;
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{
     Anchor, Area as _, Item, Picture, Shape, Style, lit_wire, passed_tokens, token_path,
 };
 use crate::diagram::scene::{Chip, Source};
-use crate::state::activity::LegKind;
-use crate::state::message::MessageState;
+use crate::run::activity::LegKind;
 
 /// The part of its delivery for which a message that has just been stored rests in its queue.
 const QUEUE_REST: f64 = 0.3;

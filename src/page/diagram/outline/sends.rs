@@ -8,7 +8,7 @@ use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::world::World;
 
 use super::entry;
-use crate::state::activity::{is_rejection, label_of};
+use crate::run::activity::{is_rejection, label_of};
 
 /// A producer with more messages has no plan.
 const MAX_PLANNED: usize = 1_000;

@@ -14,9 +14,9 @@ use super::{
     Chip, IN_USE, QueueRow, Reader, Source, Status, Strip, TROUBLED, Target, Tone, UNUSED, Words,
     caches, flag, group_of, readers, slaves,
 };
+use crate::base::message::MessageState;
 use crate::diagram::text::type_name;
-use crate::state::activity::{Unstored, is_rejection};
-use crate::state::message::MessageState;
+use crate::run::activity::{Unstored, is_rejection};
 
 /// Returns the queues of all views.
 pub(crate) fn queues(

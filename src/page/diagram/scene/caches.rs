@@ -5,8 +5,8 @@ use lockstep_view::diagram::{DiagramView, QueueView, SlotState};
 use lockstep_view::itinerary::Station;
 
 use super::{Chip, Source, Task};
-use crate::state::message::MessageState;
-use crate::state::system::ConsumerState;
+use crate::base::message::MessageState;
+use crate::run::system::ConsumerState;
 
 /// Most messages of a cache that are projected.
 const MAX_CHIPS: usize = 6;

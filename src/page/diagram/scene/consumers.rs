@@ -15,10 +15,10 @@ use super::{
     Consumer, IN_USE, Link, QueueRow, Sign, Source, Status, TROUBLED, Target, Task, Tone, UNUSED,
     by_group, caches, group_of, local_offset, receives, settings,
 };
+use crate::base::message::MessageState;
 use crate::diagram::motion::MotionText;
-use crate::state::activity::Incident;
-use crate::state::message::MessageState;
-use crate::state::system::{ConsumerState, Liveness};
+use crate::run::activity::Incident;
+use crate::run::system::{ConsumerState, Liveness};
 
 /// A higher retry limit does not fit a task's title.
 const MAX_SHOWN_LIMIT: u32 = 99;

@@ -11,12 +11,12 @@ use super::{Invitation, SceneControl};
 use crate::diagram::outline::Outline;
 use crate::i18n::Locale;
 use crate::i18n::focus_view::SceneText;
-use crate::state::lesson::focus;
-use crate::state::lesson::scenario::{Scenario, lang};
-use crate::state::lesson::stops::Stop;
-use crate::state::luck::OrderMarks;
-use crate::state::opened::Opened;
-use crate::state::playground::{Allowed, EarlierRow, Report};
+use crate::lesson::focus;
+use crate::lesson::luck::OrderMarks;
+use crate::lesson::scenario::{Scenario, lang};
+use crate::lesson::stops::Stop;
+use crate::playground::{Allowed, EarlierRow, Report};
+use crate::run::opened::Opened;
 
 /// Something that a step can point at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

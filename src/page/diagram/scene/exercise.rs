@@ -7,8 +7,8 @@ use lockstep_sim::world::World;
 use super::cue::{Callout, Cue, resolve};
 use crate::i18n::Locale;
 use crate::i18n::order::OrderWords;
-use crate::state::lesson::verdict::ExerciseState;
-use crate::state::luck::{LuckText, Variation};
+use crate::lesson::luck::{LuckText, Variation};
+use crate::lesson::verdict::ExerciseState;
 
 impl Cue {
     /// Marks the links without a guarantee, and the variation where it acts.

@@ -8,8 +8,8 @@ use lockstep_view::actions::ActionTarget;
 
 use super::cue::{entity, words};
 use crate::i18n::Locale;
-use crate::state::lesson::action::Node;
-use crate::state::lesson::scenario::{Scenario, lang};
+use crate::lesson::action::Node;
+use crate::lesson::scenario::{Scenario, lang};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) enum Invitation {

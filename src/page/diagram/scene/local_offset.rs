@@ -3,7 +3,7 @@
 use lockstep_sim::base::ids::GroupId;
 
 use super::{QueueRow, Source, Status, Tone};
-use crate::state::system::ConsumerState;
+use crate::run::system::ConsumerState;
 
 /// Returns a consumer's offset in its most relevant queue that shows only the broker's view.
 pub(super) fn local_offset(

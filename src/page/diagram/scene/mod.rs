@@ -64,14 +64,14 @@ use views::{by_group, group_of};
 
 use super::outline::Outline;
 use super::text::DiagramText;
+use crate::base::message::MessageState;
 use crate::diagram::label_text::LabelText;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::{Locale, left, left_seconds};
-use crate::state::activity::{Past, Unstored};
-use crate::state::lesson::scenario::{Scenario, lang};
-use crate::state::message::MessageState;
-use crate::state::motion;
-use crate::state::system::SystemState;
+use crate::lesson::scenario::{Scenario, lang};
+use crate::run::activity::{Past, Unstored};
+use crate::run::motion;
+use crate::run::system::SystemState;
 
 /// Most failed sends to one topic that are followed.
 const MAX_UNSTORED: usize = 200;

@@ -11,9 +11,9 @@ use lockstep_view::diagram::{DiagramView, Named, Rule};
 
 use super::inside::Inside;
 use super::{Cache, Extent, Flag, Host, Reader, SendPath, Tab};
-use crate::state::message::{Commits, MessageState};
+use crate::base::message::{Commits, MessageState};
 
-pub(crate) use crate::state::activity::SendState;
+pub(crate) use crate::run::activity::SendState;
 
 /// Everything that the diagram can show at one instant. The layout omits what does not fit.
 #[derive(Clone, Debug, Default)]

@@ -5,8 +5,8 @@ use lockstep_view::diagram::DiagramView;
 
 use super::inside::Inside;
 use super::{Consumer, QueueRow, Scene, Source, broker, consumers};
-use crate::state::activity::Unstored;
-use crate::state::motion::Node;
+use crate::run::activity::Unstored;
+use crate::run::motion::Node;
 
 pub(super) struct NodeStates<'a> {
     source: &'a Source<'a>,

@@ -4,10 +4,10 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
 use super::{Chip, Route, Row, Scene, ShelfKind, Status, Tone};
+use crate::base::message::MessageState;
 use crate::diagram::label_text::LabelText;
 use crate::diagram::processed_text::ProcessedText;
 use crate::i18n::focus_view::SceneText;
-use crate::state::message::MessageState;
 
 /// A producer, route, proxy, broker or consumer.
 #[derive(Clone, Debug, PartialEq)]

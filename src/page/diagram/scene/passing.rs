@@ -7,7 +7,7 @@ use lockstep_view::itinerary::Station;
 use lockstep_view::pool::Pool;
 
 use super::Source;
-use crate::state::activity::Transfer;
+use crate::run::activity::Transfer;
 
 impl Source<'_> {
     /// Whether a consumer takes or finishes a message of a queue at the shown instant.

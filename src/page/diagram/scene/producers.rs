@@ -12,8 +12,8 @@ use super::{
     IN_USE, Producer, Route, SendLine, SendState, Sending, Source, Status, TROUBLED, Target, Tone,
     hosts,
 };
-use crate::state::activity::{Unstored, is_rejection};
-use crate::state::message::MessageState;
+use crate::base::message::MessageState;
+use crate::run::activity::{Unstored, is_rejection};
 
 /// Most messages that a producer lists.
 const MAX_LISTED: usize = 8;

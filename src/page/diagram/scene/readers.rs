@@ -9,7 +9,7 @@ use lockstep_sim::base::ids::{GroupId, MessageQueue, Party};
 use lockstep_view::diagram::{DiagramView, QueueView};
 
 use super::{Chip, Lock, Source, Status, Strip, Tone, Words, group_of, locks};
-use crate::state::message::{Commits, MessageState};
+use crate::base::message::{Commits, MessageState};
 
 /// Positions that the broker's view has on each side of its anchor.
 const CONTEXT: usize = 24;

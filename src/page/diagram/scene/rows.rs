@@ -13,12 +13,12 @@ use super::{
     Chip, Cue, Earlier, IN_USE, QueueRow, Row, Source, Status, Strip, TROUBLED, Tone, UNUSED,
     by_group, group_of,
 };
+use crate::base::message::MessageState;
 use crate::diagram::outline::Stream;
 use crate::diagram::processed_text::ProcessedText;
-use crate::state::activity::Unstored;
-use crate::state::luck::{LuckText, RowMark};
-use crate::state::message::MessageState;
-use crate::state::playground::order_title;
+use crate::lesson::luck::{LuckText, RowMark};
+use crate::playground::order_title;
+use crate::run::activity::Unstored;
 
 /// Entries projected on each side of a row's anchor.
 const CONTEXT: usize = 8;

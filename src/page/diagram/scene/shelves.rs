@@ -12,7 +12,7 @@ use super::inside::InsideText;
 use super::{
     Chip, IN_USE, Level, Rank, Shelf, ShelfKind, Source, Status, Strip, Tone, UNUSED, group_of,
 };
-use crate::state::message::MessageState;
+use crate::base::message::MessageState;
 
 /// Most messages of a delay level that are projected.
 const MAX_DELAYED: usize = 32;

@@ -3,8 +3,8 @@
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Party, RecordId};
 
 use super::{IN_USE, QueueRow, Shelf, ShelfKind, Source, Status, Strip, Tone};
+use crate::base::message::{Commits, MessageState};
 use crate::i18n::sentence::Speaker;
-use crate::state::message::{Commits, MessageState};
 
 /// Most messages of a slave that are projected beyond those of its queue.
 const MAX_CHIPS: usize = 16;

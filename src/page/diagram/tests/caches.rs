@@ -8,7 +8,7 @@ use super::{Fixture, LESSONS, VIEWPORTS, assert_texts, texts};
 use crate::diagram::layout::{Anchor, Picture};
 use crate::diagram::scene::{Consumer, Task};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::stops;
+use crate::lesson::stops::stops;
 
 /// Returns the messages of a queue that a consumer has pulled and not finished, by their offsets.
 fn pulled(session: &Session, id: ClientId, queue: MessageQueue) -> Vec<MsgId> {

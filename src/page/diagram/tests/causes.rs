@@ -3,9 +3,9 @@
 use super::super::layout::{Anchor, Area as _, Picture, Shape, Viewport};
 use super::super::scene::ShelfKind;
 use super::{Fixture, assert_texts, one_queue, texts};
+use crate::base::message::MessageState;
 use crate::i18n::Locale;
-use crate::state::lesson::stops::Stop;
-use crate::state::message::MessageState;
+use crate::lesson::stops::Stop;
 
 #[test]
 fn lesson_steps_name_the_cause_in_their_caption() {

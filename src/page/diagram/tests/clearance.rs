@@ -6,7 +6,7 @@ use super::super::layout::{Anchor, Area as _, Picture, Shape, Style};
 use super::super::scene::Cue;
 use super::{Fixture, LESSONS, VIEWPORTS, texts};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::stops;
+use crate::lesson::stops::stops;
 
 /// Returns points along a path, at most one unit apart.
 fn points(data: &str) -> Vec<Point> {

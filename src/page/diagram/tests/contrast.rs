@@ -3,7 +3,7 @@
 use super::super::contrast::{Contrast, Outcomes};
 use super::super::waits::{Wait, Waits};
 use super::Fixture;
-use crate::state::message::MessageState as State;
+use crate::base::message::MessageState as State;
 
 const ORDERS: &str = "topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1\n";
 

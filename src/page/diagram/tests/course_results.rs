@@ -9,10 +9,10 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::diagram::hue;
 
 use super::{Fixture, LESSONS};
+use crate::base::message::MessageState;
 use crate::diagram::contrast::{Outcome, Outcomes};
-use crate::state::message::MessageState;
 
-const FILE: &str = "src/page/state/lesson/generated/results.in";
+const FILE: &str = "src/page/lesson/generated/results.in";
 const HEADER: &str = "// Generated from www/lessons by `cargo xtask lessons`. Do not edit.";
 
 /// The most tokens on a card, and the most of them before the harm.

@@ -20,8 +20,8 @@ use super::{Fixture, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS, WORKBENCH_VIEWPOR
 use crate::diagram::layout::{Picture, Viewport};
 use crate::diagram::scene::Cue;
 use crate::i18n::Locale;
-use crate::state::lesson::stops::{Stop, stops};
-use crate::state::playground::tests::play_randomly;
+use crate::lesson::stops::{Stop, stops};
+use crate::playground::tests::play_randomly;
 
 const SYSTEMS: usize = 300;
 const PLAYGROUND_RUNS: usize = 20;

@@ -8,9 +8,9 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::session::Session;
 
 use super::{Fixture, LESSONS};
+use crate::base::message::{Commits, MessageState};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::stops;
-use crate::state::message::{Commits, MessageState};
+use crate::lesson::stops::stops;
 
 /// Returns the facts about a message, except those of other consumer groups.
 fn facts_of(session: &Session, group: GroupId, msg: MsgId) -> Vec<Fact> {

@@ -6,7 +6,7 @@ use super::super::layout::{Anchor, Area as _, Item, Picture, Shape};
 use super::{Fixture, LESSONS, VIEWPORTS, assert_texts, one_queue, texts};
 use crate::diagram::geometry::Rect;
 use crate::i18n::Locale;
-use crate::state::lesson::stops::{Stop, stops};
+use crate::lesson::stops::{Stop, stops};
 
 /// Returns the faults of a picture: content outside it, and content that overlaps.
 pub(super) fn faults(picture: &Picture) -> Vec<String> {

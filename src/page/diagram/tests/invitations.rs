@@ -8,8 +8,8 @@ use super::playground::covering_controls;
 use super::{Fixture, LAPTOP, LESSONS, VIEWPORTS};
 use crate::diagram::geometry::Rect;
 use crate::i18n::Locale;
-use crate::state::lesson::action::Action;
-use crate::state::lesson::stops::{Stop, stops};
+use crate::lesson::action::Action;
+use crate::lesson::stops::{Stop, stops};
 
 impl Fixture {
     fn invited(&mut self, stop: (Stop, Ms), viewport: Viewport, locale: Locale) -> Picture {

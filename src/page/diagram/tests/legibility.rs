@@ -12,8 +12,8 @@ use super::{Fixture, LAPTOP, LESSONS, texts};
 use crate::diagram::layout::{Anchor, Picture, Viewport, width};
 use crate::diagram::scene::{Cue, Scene, Target, Task, named_subjects};
 use crate::i18n::Locale;
-use crate::state::lesson::action::Action;
-use crate::state::lesson::stops::{Stop, stops};
+use crate::lesson::action::Action;
+use crate::lesson::stops::{Stop, stops};
 
 /// The heights that captions of different lengths leave to the diagram.
 const HEIGHTS: [f64; 3] = [450.0, 437.0, 414.0];

@@ -1,8 +1,8 @@
 //! No look has two meanings.
 
+use crate::base::message::{Commits, MessageState as State};
 use crate::diagram::geometry::Rect;
 use crate::i18n::Locale;
-use crate::state::message::{Commits, MessageState as State};
 
 /// Returns a state's meaning to a reader. States share one only if they differ in their place alone.
 fn meaning(state: State) -> String {

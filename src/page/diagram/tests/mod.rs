@@ -58,10 +58,10 @@ use super::layout::{Picture, Shape, Viewport, install_rows, token_path};
 use super::scene::{Cue, PlaygroundCue, Scene, Source};
 use crate::diagram::outline::Outline;
 use crate::i18n::Locale;
-use crate::state::activity::{Activity, LegKind};
-use crate::state::lesson::scenario::Scenario;
-use crate::state::lesson::stops::Stop;
-use crate::state::playground::Allowed;
+use crate::lesson::scenario::Scenario;
+use crate::lesson::stops::Stop;
+use crate::playground::Allowed;
+use crate::run::activity::{Activity, LegKind};
 
 pub(crate) const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
 
@@ -131,7 +131,7 @@ impl Fixture {
             Stop::Question(index) => (1, scenario.step_at(now_ms), Some(index)),
             _ => (1, None, None),
         };
-        let mut follower = crate::state::lesson::follower::Follower::default();
+        let mut follower = crate::lesson::follower::Follower::default();
         let group = follower.follow(place, scenario, session, 0).unwrap_or(0);
         let subscriptions = world.shared.names.groups.get(group).map(|group| &group.subscriptions);
         let topic = subscriptions.and_then(|all| Some(all.first()?.topic));

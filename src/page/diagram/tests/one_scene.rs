@@ -9,7 +9,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Picture, Shape, Viewport};
 use crate::diagram::time_chart::{ChartSource, TimeChart};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::{Stop, stops};
+use crate::lesson::stops::{Stop, stops};
 
 /// The height of the lifecycle strip in the style sheet.
 const LIFECYCLE_H: f64 = 54.0;

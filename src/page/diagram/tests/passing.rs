@@ -5,7 +5,7 @@ use lockstep_sim::protocol::fact::Fact;
 use super::super::layout::{Picture, Shape};
 use super::{Fixture, VIEWPORTS, assert_texts, one_queue, texts};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::Stop;
+use crate::lesson::stops::Stop;
 
 /// Returns the texts just before the last listener call up to a time starts.
 fn before_last_call(fixture: &mut Fixture, now_ms: i64) -> Vec<String> {

@@ -10,10 +10,10 @@ use super::super::scene::{Cue, PlaygroundCue, Scene, Source};
 use super::geometry::faults;
 use crate::diagram::outline::Outline;
 use crate::fixtures::Page;
-use crate::state::activity::Activity;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::lesson::stops::Stop;
-use crate::state::playground::tests::play_randomly;
+use crate::lesson::scenario::Scenario;
+use crate::lesson::stops::Stop;
+use crate::playground::tests::play_randomly;
+use crate::run::activity::Activity;
 
 /// The diagram areas of a desktop, a laptop, a slide and a phone.
 const VIEWPORTS: [Viewport; 4] = [

@@ -9,7 +9,7 @@ use super::super::layout::{Anchor, Detail, Picture, Shape, Viewport};
 use super::super::scene::{Cue, Scene};
 use super::{Fixture, PLAYGROUND_VIEWPORTS, assert_texts, texts};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::Stop;
+use crate::lesson::stops::Stop;
 
 /// A shop in the playground.
 struct Shop {

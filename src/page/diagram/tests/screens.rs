@@ -11,13 +11,13 @@ use lockstep_sim::processed::Processed;
 use super::generated::{END_MS, system};
 use super::inside::opened;
 use super::{Fixture, PLAYGROUND_VIEWPORTS, assert_texts, one_queue, texts};
+use crate::base::message::MessageState;
 use crate::diagram::layout::Picture;
 use crate::diagram::scene::inside::Inside;
 use crate::diagram::scene::{Cue, QueueRow, Scene, Task, Tone};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::Stop;
-use crate::state::message::MessageState;
-use crate::state::playground::{Counters, Observed};
+use crate::lesson::stops::Stop;
+use crate::playground::{Counters, Observed};
 
 const SYSTEMS: u64 = 100;
 

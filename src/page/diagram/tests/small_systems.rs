@@ -9,7 +9,7 @@ use super::{Fixture, PLAYGROUND_VIEWPORTS, assert_texts, texts};
 use crate::diagram::layout::{Anchor, Area as _, Detail, Picture, Slot, Transition, Viewport};
 use crate::diagram::scene::{Cue, PlaygroundCue};
 use crate::i18n::Locale;
-use crate::state::playground::STARTER;
+use crate::playground::STARTER;
 
 const LAPTOP: Viewport = PLAYGROUND_VIEWPORTS[1];
 const SENDS: &str = "at 2s p1 sends A1 B1 C1\n";

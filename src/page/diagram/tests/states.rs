@@ -1,9 +1,9 @@
 //! The words for the states of messages, queues and rows agree with the run.
 
 use super::{Fixture, assert_texts, one_queue, simple_consumer, texts};
+use crate::base::message::MessageState;
 use crate::i18n::Locale;
-use crate::state::lesson::stops::Stop;
-use crate::state::message::MessageState;
+use crate::lesson::stops::Stop;
 
 const RECEIVES: &str = "c1 receives max-message-num 10, invisible-duration 10s, await-duration 5s";
 

@@ -7,7 +7,7 @@ use super::super::layout::{Anchor, Picture, Shape};
 use super::super::scene::Target;
 use super::{Fixture, VIEWPORTS, assert_texts, one_queue, texts};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::Stop;
+use crate::lesson::stops::Stop;
 
 #[test]
 fn the_events_that_lessons_are_about_are_drawn() {

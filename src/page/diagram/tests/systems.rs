@@ -18,7 +18,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::label_text::LabelText;
 use crate::i18n::Locale;
 use crate::i18n::focus_view::SceneText;
-use crate::state::lesson::stops::Stop;
+use crate::lesson::stops::Stop;
 
 const SYSTEMS: u64 = 300;
 

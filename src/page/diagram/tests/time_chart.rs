@@ -10,7 +10,7 @@ use super::{Fixture, LESSONS, VIEWPORTS, assert_texts, one_queue, simple_consume
 use crate::diagram::layout::Picture;
 use crate::diagram::time_chart::{BarKind, ChartSource, TimeChart};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::Stop;
+use crate::lesson::stops::Stop;
 
 pub(super) fn chart(
     fixture: &mut Fixture,

@@ -7,8 +7,8 @@ use super::inside::opened;
 use super::{Fixture, VIEWPORTS, assert_texts, texts};
 use crate::diagram::layout::Picture;
 use crate::i18n::Locale;
-use crate::state::activity::Activity;
-use crate::state::lesson::stops::Stop;
+use crate::lesson::stops::Stop;
+use crate::run::activity::Activity;
 
 /// A topic `t` with a producer `p1`, and another topic with its own clients.
 fn system(group: &str, rest: &str) -> String {

@@ -8,7 +8,7 @@ use crate::diagram::layout::{Anchor, Area as _, Picture};
 use crate::diagram::motion::{Continuity, Drawing, ViewConditions};
 use crate::diagram::tests::{Fixture, VIEWPORTS, one_queue};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::Stop;
+use crate::lesson::stops::Stop;
 
 const CONSUMER: Anchor = Anchor::Consumer(ClientId(0));
 

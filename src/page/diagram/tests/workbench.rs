@@ -5,7 +5,7 @@ use super::clearance::crossed_texts;
 use super::geometry::faults;
 use super::{Fixture, LESSONS, WORKBENCH_VIEWPORTS};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::stops;
+use crate::lesson::stops::stops;
 
 #[test]
 fn every_step_of_every_lesson_shows_its_subject_and_nothing_overlaps() {

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::pop::{ActKind, PopFact};
 use lockstep_view::pool::pools;
 
 use super::{BarKind, ChartRow, ChartSource};
-use crate::state::system::is_scripted;
+use crate::run::system::is_scripted;
 
 /// Returns the listener calls, waits, starts and stops of all processes with a consumer's name.
 pub(super) fn calls(

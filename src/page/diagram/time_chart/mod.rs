@@ -25,7 +25,7 @@ use crate::diagram::outline::Outline;
 use crate::diagram::scene::{ChartCue, Cue, Parts, Target, named};
 use crate::i18n::Locale;
 use crate::i18n::sentence::Speaker;
-use crate::state::lesson::scenario::{Scenario, lang};
+use crate::lesson::scenario::{Scenario, lang};
 pub(crate) use replay::Replay;
 use replay::{Observation, Observed};
 pub(crate) use row::{Bar, BarKind, ChartRow};

@@ -6,7 +6,7 @@ use lockstep_sim::session::Session;
 use super::{ChartSource, TimeChart};
 use crate::diagram::layout::{Picture, Viewport};
 use crate::diagram::scene::Cue;
-use crate::state::lesson::stops::stops;
+use crate::lesson::stops::stops;
 
 /// A wider chart is drawn scaled up, like the diagram.
 const MAX_WIDTH: f64 = 1_440.0;

@@ -8,10 +8,10 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_view::compare::Side;
 
 use super::{Controller, Effect, Player};
+use crate::base::history::Version;
 use crate::i18n::setup::SetupText;
-use crate::state::history::Version;
-use crate::state::playground::fix::Fix;
-use crate::state::playground::{
+use crate::playground::fix::Fix;
+use crate::playground::{
     Addition, Allowed, Control, ControlText, Conversion, Edit, ManualRun, Notice, Task,
 };
 

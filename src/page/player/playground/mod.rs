@@ -13,10 +13,8 @@ use lockstep_sim::base::ids::Ms;
 
 use super::commentary::Commentary;
 use super::{Effect, Player, Viewpoint};
-use crate::state::history::Version;
-use crate::state::playground::{
-    Challenge, Control, Experiment, ManualRun, Notice, Present, Task, Why,
-};
+use crate::base::history::Version;
+use crate::playground::{Challenge, Control, Experiment, ManualRun, Notice, Present, Task, Why};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use report::Redraw;
 

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::Ms;
 
 use super::{Controller, Player};
 use crate::diagram::scene::PlaygroundCue;
-use crate::state::playground::{Report, Why};
+use crate::playground::{Report, Why};
 
 /// A ready question shows the start of a wait for this long, and skips the rest if that is long.
 const SEEN_WAIT_MS: Ms = 2_000;

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use super::{Controller, Player};
-use crate::state::history::{History, Version};
-use crate::state::playground::{
+use crate::base::history::{History, Version};
+use crate::base::storage::title_of;
+use crate::playground::{
     Clients, Experiment, NEW_SHOP, Origin, Question, STARTER_READY_MS, SavedRun,
 };
-use crate::state::storage::title_of;
 
 impl Controller {
     /// Plays a ready question in place of the run, as a change that can be undone.

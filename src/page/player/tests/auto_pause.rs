@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::world::subject::Subject;
 
 use super::Tab;
-use crate::state::msg::StopAt;
+use crate::player::StopAt;
 
 /// A concurrent consumer finishes A2 before A1.
 const DISORDER: &str = "topic t 1 queue\ngroup g reads t concurrent, handles in 100ms\n\
@@ -65,7 +65,7 @@ fn outside_the_workbench_the_playground_pauses_only_at_its_end() {
 
 #[test]
 fn a_lesson_waits_at_a_question_until_it_is_answered() {
-    for speed in [crate::state::guide::GUIDED, 5.0] {
+    for speed in [crate::run::guide::GUIDED, 5.0] {
         let mut tab = Tab::lesson("core-07");
         let asked_ms = tab.player.scenario().program.asks[0].at_ms;
         tab.player.set_speed(speed);

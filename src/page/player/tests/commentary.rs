@@ -12,7 +12,7 @@ use crate::fixtures::Page;
 use crate::i18n::Locale;
 use crate::player::Controller;
 use crate::player::commentary::READING_MS;
-use crate::state::playground::{
+use crate::playground::{
     Clients, Control, Counters, Headline, NEW_SHOP, Observed, Question, STARTER_READY_MS,
 };
 

@@ -5,7 +5,7 @@ use lockstep_sim::base::ids::ClientId;
 
 use crate::fixtures::Page;
 use crate::player::Effect;
-use crate::state::playground::{Addition, Control, NEW_SHOP, Notice, Question, STARTER_READY_MS};
+use crate::playground::{Addition, Control, NEW_SHOP, Notice, Question, STARTER_READY_MS};
 
 fn shop() -> Page {
     Page::new(NEW_SHOP, STARTER_READY_MS)

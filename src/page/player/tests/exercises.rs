@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use super::super::{Exercise, Player};
 use crate::diagram::tests::LESSONS;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::lesson::slider::{Slider, Timing};
-use crate::state::lesson::verdict::{Choice, ExerciseState, Verdict};
-use crate::state::luck::{OrderMarks, RowMark};
+use crate::lesson::luck::{OrderMarks, RowMark};
+use crate::lesson::scenario::Scenario;
+use crate::lesson::slider::{Slider, Timing};
+use crate::lesson::verdict::{Choice, ExerciseState, Verdict};
 
 const CHOICES: [Choice; 3] = [Choice::Solution, Choice::Option(0), Choice::Option(1)];
 

@@ -10,9 +10,9 @@ use crate::diagram::motion::{Drawing, MotionText, Narrator, RunView};
 use crate::diagram::scene::Cue;
 use crate::diagram::tests::Fixture;
 use crate::i18n::Locale;
+use crate::lesson::stops::Stop;
 use crate::player::Player;
-use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Passage, Playhead};
+use crate::run::motion::{Passage, Playhead};
 
 /// A player, and the choices with which the page would draw it.
 pub(super) struct Film {

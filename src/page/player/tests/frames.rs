@@ -12,8 +12,8 @@ use crate::diagram::layout::{Area as _, Picture, Viewport};
 use crate::diagram::motion::{Drawing, Sprite};
 use crate::diagram::tests::generated::{END_MS, system};
 use crate::diagram::tests::{Fixture, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
-use crate::state::lesson::stops::{Stop, stops};
-use crate::state::motion::{Action, Decision, Kind, Motion, Passage, Request};
+use crate::lesson::stops::{Stop, stops};
+use crate::run::motion::{Action, Decision, Kind, Motion, Passage, Request};
 
 /// The diagram areas of a desktop, a slide, a phone and a window of 1366x650.
 const SIZES: [Viewport; 4] = [VIEWPORTS[0], VIEWPORTS[1], VIEWPORTS[2], LAPTOP];

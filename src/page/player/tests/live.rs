@@ -11,14 +11,14 @@ use super::film::Film;
 use super::frames::Frame;
 use super::invariants::{Shot, Violation, short_lines, undrawn_in_line};
 use super::{VIEWER, shop_command};
+use crate::base::clock::LONGEST_FRAME_MS;
 use crate::diagram::layout::Viewport;
 use crate::diagram::motion::{Cause, Drawing};
 use crate::diagram::tests::{Fixture, PLAYGROUND_VIEWPORTS, playground_cue};
+use crate::lesson::stops::Stop;
 use crate::player::{Pacing, session};
-use crate::state::clock::LONGEST_FRAME_MS;
-use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Kind, Playhead, Request};
-use crate::state::playground::{Clients, Question, STARTER, STARTER_READY_MS};
+use crate::playground::{Clients, Question, STARTER, STARTER_READY_MS};
+use crate::run::motion::{Kind, Playhead, Request};
 
 const LAPTOP: Viewport = PLAYGROUND_VIEWPORTS[1];
 /// A real time that changes no picture, but that rounding does not lose.

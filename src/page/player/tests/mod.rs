@@ -27,8 +27,8 @@ use lockstep_sim::protocol::command::Command;
 use super::{Player, Viewer};
 use crate::diagram::layout::install_rows;
 use crate::diagram::tests::LESSONS;
-use crate::state::lesson::scenario::Scenario;
-use crate::state::playground::{STARTER, STARTER_READY_MS};
+use crate::lesson::scenario::Scenario;
+use crate::playground::{STARTER, STARTER_READY_MS};
 
 const FRAME_MS: f64 = 16.0;
 const VIEWER: Viewer = Viewer { lang: Lang::En, selection: [None; 2] };

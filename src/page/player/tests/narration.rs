@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use super::film::Film;
 use crate::diagram::tests::{Fixture, one_queue};
-use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Line, Motion, Playhead};
+use crate::lesson::stops::Stop;
+use crate::run::motion::{Line, Motion, Playhead};
 
 fn lines(commands: &str) -> Vec<String> {
     lines_of(one_queue(&format!("consumer c1 in g\nat 0 g handles in 1s\n{commands}\n")))

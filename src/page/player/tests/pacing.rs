@@ -4,11 +4,11 @@ use lockstep_view::compare::Side;
 
 use super::{FRAME_MS, Tab, shop_command};
 use crate::diagram::tests::LESSONS;
+use crate::lesson::stops::Stop;
+use crate::player::StopAt;
 use crate::player::{Pacing, Player, session};
-use crate::state::guide::{GUIDED, reading_ms};
-use crate::state::lesson::stops::Stop;
-use crate::state::msg::StopAt;
-use crate::state::playground::{STARTER, STARTER_READY_MS};
+use crate::playground::{STARTER, STARTER_READY_MS};
+use crate::run::guide::{GUIDED, reading_ms};
 
 const LESSON: &str = "01-1";
 

@@ -9,8 +9,8 @@ use super::Tab;
 use crate::fixtures::Page;
 use crate::i18n::Locale;
 use crate::player::Controller;
-use crate::state::playground::fix::find;
-use crate::state::playground::{Clients, Headline, NEW_SHOP, Question};
+use crate::playground::fix::find;
+use crate::playground::{Clients, Headline, NEW_SHOP, Question};
 
 const MAX_WORDS: usize = 20;
 /// The real time within which every question is answered.

@@ -8,10 +8,10 @@ use super::{FRAME_MS, Tab, player};
 use crate::diagram::layout::Picture;
 use crate::diagram::tests::{Fixture, LAPTOP, assert_texts, texts};
 use crate::i18n::Locale;
+use crate::lesson::catalogue::LessonPosition;
+use crate::lesson::scenes::{Phase, SCENES, SceneId, Tour};
+use crate::lesson::stops::Stop;
 use crate::player::Player;
-use crate::state::lesson::catalogue::LessonPosition;
-use crate::state::lesson::scenes::{Phase, SCENES, SceneId, Tour};
-use crate::state::lesson::stops::Stop;
 
 const OUTCOME_WITHIN_MS: f64 = 5_000.0;
 

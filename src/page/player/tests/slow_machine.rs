@@ -3,9 +3,9 @@
 use std::cell::Cell;
 
 use super::Tab;
+use crate::base::slice::FIRST_SLICE_MS;
 use crate::player::Player;
-use crate::state::msg::StopAt;
-use crate::state::slice::FIRST_SLICE_MS;
+use crate::player::StopAt;
 
 const LESSON: &str = "05-1";
 

@@ -6,11 +6,11 @@ use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 
 use super::Tab;
 use super::film::Film;
+use crate::base::message::MessageState;
 use crate::diagram::layout::{Anchor, Area as _, Glyph, Shape};
 use crate::diagram::tests::{Fixture, LAPTOP, VIEWPORTS, one_queue, simple_consumer};
-use crate::state::lesson::stops::stops;
-use crate::state::message::MessageState;
-use crate::state::motion::{Action, Kind, Request};
+use crate::lesson::stops::stops;
+use crate::run::motion::{Action, Kind, Request};
 
 /// Returns the words on each sign near the end of each motion on the way to a step, counted from 0.
 fn signs(film: &mut Film, from_ms: Ms, step: usize) -> Vec<String> {

@@ -7,7 +7,7 @@ use lockstep_view::itinerary::{Leg, Station, waves_through_caches};
 
 use super::Tab;
 use crate::player::Player;
-use crate::state::msg::{StepSize, StopAt};
+use crate::player::{StepSize, StopAt};
 
 /// The time by which the diagram may be behind the clock at a fixed speed.
 const MAX_LAG_MS: i64 = 500;

@@ -1,5 +1,5 @@
 //! `cargo xtask real-broker --advice --code`: checks the Code pane's commands and configuration entries
-//! for the lessons and the ready questions. The test in `src/page/state/code/tests/record.rs` lists them,
+//! for the lessons and the ready questions. The test in `src/page/playground/code/tests/record.rs` lists them,
 //! and reads the record.
 
 use std::fs;

@@ -6,6 +6,7 @@ use lockstep_view::diagram::NO_HUE;
 
 use super::sizes::SECTION_GAP;
 use super::{queue, shelf};
+use crate::base::message::MessageState;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::strongest;
 use crate::diagram::layout::{
@@ -13,7 +14,6 @@ use crate::diagram::layout::{
 };
 use crate::diagram::look::LEAST_MARKED_H;
 use crate::diagram::scene::{Host, Shelf};
-use crate::state::message::MessageState;
 
 /// The greatest distance between the tops of two rows.
 const MAX_PITCH: f64 = 72.0;

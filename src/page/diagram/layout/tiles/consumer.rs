@@ -4,6 +4,7 @@ use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 
+use crate::base::message::MessageState;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::host::BUTTON_EM;
 use crate::diagram::layout::{
@@ -11,7 +12,6 @@ use crate::diagram::layout::{
     offsets, strip,
 };
 use crate::diagram::scene::{Cache, Consumer, Status, Task, Tone, Words};
-use crate::state::message::MessageState;
 
 /// The width of the text beside a slot.
 const TASK_TEXT_EM: f64 = 7.2;

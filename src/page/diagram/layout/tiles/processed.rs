@@ -1,5 +1,6 @@
 //! The tile of a message group in the Processed column.
 
+use crate::base::message::MessageState;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::panel::{verdict, verdict_sign_width};
 use crate::diagram::layout::{
@@ -7,7 +8,6 @@ use crate::diagram::layout::{
 };
 use crate::diagram::scene::{Earlier, Row, Tone};
 use crate::i18n::live::LiveText;
-use crate::state::message::MessageState;
 
 /// Most lines onto which a row wraps.
 pub(super) const MAX_ROW_LINES: usize = 3;

@@ -3,13 +3,13 @@
 use lockstep_sim::world::subject::Subject;
 
 use super::plan::Need;
+use crate::base::message::MessageState;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::strip::Cell;
 use crate::diagram::layout::{
     Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Spacing, Style, offsets, strip,
 };
 use crate::diagram::scene::{Chip, Flag, QueueRow, Reader, Status, Tone, Words};
-use crate::state::message::MessageState;
 
 /// The classes of the free slots, which fade so that a queue does not seem to have a capacity.
 const FREE_SLOTS: [&str; 4] =

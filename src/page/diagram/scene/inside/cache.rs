@@ -8,10 +8,10 @@ use lockstep_view::diagram::DiagramView;
 use lockstep_view::itinerary::Station;
 
 use super::{Excerpt, Timer, quiet, remark, waiting};
+use crate::base::message::MessageState;
 use crate::diagram::scene::consumers::MIN_COUNTDOWN_MS;
 use crate::diagram::scene::{Chip, Consumer, QueueRow, Source, Status, Tone};
-use crate::state::message::MessageState;
-use crate::state::system::{Call, ConsumerState, Gate, Hindrance, Liveness, Step};
+use crate::run::system::{Call, ConsumerState, Gate, Hindrance, Liveness, Step};
 
 const MAX_NAMED_ATTEMPTS: usize = 2;
 

@@ -7,10 +7,10 @@ use lockstep_view::actions::ActionTarget;
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::{Excerpt, Index, TableRow};
+use crate::base::message::{Commits, MessageState};
 use crate::diagram::scene::{Chip, Host, Scene, ShelfKind, Source, Words};
 use crate::i18n::{clock, span};
-use crate::state::message::{Commits, MessageState};
-use crate::state::system::BrokerState;
+use crate::run::system::BrokerState;
 
 /// The time for which a delayed message is followed without being selected.
 const FOLLOWED_MS: Ms = 60_000;

@@ -7,7 +7,7 @@ use super::{Cache, Excerpt, waiting};
 use crate::diagram::scene::{
     Chip, Consumer, QueueRow, Scene, Source, Status, TROUBLED, Tone, UNUSED,
 };
-use crate::state::system::{ConsumerState, Renewal, ThreadPool};
+use crate::run::system::{ConsumerState, Renewal, ThreadPool};
 
 /// Up to this many queues are all drawn, so that a handover moves no row.
 const FEW_QUEUES: usize = 2;

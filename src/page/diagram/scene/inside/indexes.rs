@@ -8,7 +8,7 @@ use super::commit_log::{Reader, instant};
 use super::{Excerpt, quiet, waiting};
 use crate::diagram::scene::{Chip, IN_USE, ShelfKind, Status, Tone, UNUSED, Words};
 use crate::i18n::span;
-use crate::state::system::LockHolder;
+use crate::run::system::LockHolder;
 
 /// Up to this many delay queues stay drawn after their first use. Of more, only those in use do.
 const FEW_LEVELS: usize = 4;

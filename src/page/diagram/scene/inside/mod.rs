@@ -25,8 +25,8 @@ pub(crate) use producer::{ProducerInside, QueueList, Send, SendThread};
 pub(crate) use text::InsideText;
 
 use super::{Chip, QueueRow, Scene, Source, Status, Tone, Words};
-use crate::state::deferred::Deferred;
-use crate::state::message::MessageState;
+use crate::base::deferred::Deferred;
+use crate::base::message::MessageState;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Inside {

@@ -10,11 +10,11 @@ use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_view::itinerary::Station;
 
 use super::{Excerpt, Timer, quiet, waiting};
+use crate::base::message::MessageState;
 use crate::diagram::scene::{Chip, SendState, Source, Status, Tone, Words};
 use crate::diagram::text::{duration, type_name};
-use crate::state::activity::SendRecord;
-use crate::state::message::MessageState;
-use crate::state::system::ProducerState;
+use crate::run::activity::SendRecord;
+use crate::run::system::ProducerState;
 
 /// The number of sends that are listed, and the most if a followed one is older.
 const USUAL_SENDS: usize = 4;

@@ -6,8 +6,8 @@ use lockstep_sim::protocol::fact::FilterSide;
 
 use super::{quiet, waiting};
 use crate::diagram::scene::{Source, Status, Tone};
-use crate::state::activity::QueueEvent;
-use crate::state::system::{ConsumerState, Gate, Hindrance};
+use crate::run::activity::QueueEvent;
+use crate::run::system::{ConsumerState, Gate, Hindrance};
 
 /// Says what holds up a queue in a consumer, or else what happened to it last.
 pub(super) fn of(

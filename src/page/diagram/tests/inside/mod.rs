@@ -15,7 +15,7 @@ use super::{Fixture, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS, assert_texts, one
 use crate::diagram::layout::{Anchor, Picture};
 use crate::diagram::scene::{Cue, Scene};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::{Stop, stops};
+use crate::lesson::stops::{Stop, stops};
 
 const SYSTEMS: u64 = 60;
 

@@ -11,7 +11,7 @@ use super::{Fixture, VIEWPORTS, opened};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{Anchor, Picture};
 use crate::i18n::Locale;
-use crate::state::lesson::stops::Stop;
+use crate::lesson::stops::Stop;
 
 const SHOP: &str = "topic t 1 queue\ngroup g reads t orderly, handles in 2s\nproducer p1 selects by hash\nconsumer c1 in g\n";
 

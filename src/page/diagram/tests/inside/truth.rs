@@ -15,7 +15,7 @@ use crate::diagram::scene::inside::{
     BrokerInside, Cache, ConsumerInside, Excerpt, Inside, ProducerInside,
 };
 use crate::diagram::scene::{Chip, QueueRow, Scene};
-use crate::state::system::Gate;
+use crate::run::system::Gate;
 
 pub(super) struct Check<'a> {
     world: &'a World,

@@ -7,7 +7,7 @@ use fastrand::Rng;
 use lockstep_sim::base::ids::Ms;
 
 use super::Fixture;
-use crate::state::playground::{Clients, Question};
+use crate::playground::{Clients, Question};
 use views::{MIN_STALL_MS, Views};
 
 const SEEDS: u64 = 200;

@@ -11,9 +11,10 @@ use crate::diagram::scene::Scene;
 use crate::diagram::tests::Fixture;
 use crate::fixtures::Page;
 use crate::i18n::Locale;
-use crate::state::lesson::stops::Stop;
-use crate::state::playground::{self, Concern};
-use crate::state::timeline_stalls::timeline_stalls;
+use crate::lesson::stops::Stop;
+use crate::playground;
+use crate::playground::Concern;
+use crate::run::timeline_stalls::timeline_stalls;
 
 /// The summary also measures shorter waits, which are drawn only if they have an evident cause.
 pub(super) const MIN_STALL_MS: Ms = 10_000;

@@ -5,12 +5,12 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::itinerary::{Leg, Station};
 
 use super::Shot;
+use crate::base::message::{MessageState, is_failure};
 use crate::diagram::layout::{Anchor, Area as _};
 use crate::diagram::motion::{Cause, Drawing};
 use crate::diagram::scene::{QueueRow, Row};
-use crate::state::message::{MessageState, is_failure};
-use crate::state::motion::{Decision, Kind, Request};
-use crate::state::system::SystemState;
+use crate::run::motion::{Decision, Kind, Request};
+use crate::run::system::SystemState;
 
 pub(super) fn untimely_changes(shot: &Shot<'_>) -> Vec<String> {
     let mut found = across_partitions(shot);

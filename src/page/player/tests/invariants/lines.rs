@@ -9,9 +9,9 @@ use lockstep_view::actions::ActionTarget;
 use super::{Invariant, Violation};
 use crate::diagram::layout::{Anchor, Shape};
 use crate::diagram::motion::Drawing;
+use crate::lesson::stops::Stop;
 use crate::player::tests::film::Film;
-use crate::state::lesson::stops::Stop;
-use crate::state::motion::{Line, Passage, Playhead};
+use crate::run::motion::{Line, Passage, Playhead};
 
 const LEAST_LINE_MS: f64 = 1_200.0;
 

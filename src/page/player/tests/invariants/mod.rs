@@ -20,9 +20,9 @@ use crate::diagram::layout::Viewport;
 use crate::diagram::motion::{Animation, Drawing, Sprite};
 use crate::diagram::tests::generated::{END_MS, system};
 use crate::diagram::tests::{Fixture, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
-use crate::state::lesson::stops::stops;
-use crate::state::motion::{Motion, Passage};
-use crate::state::playground::{Clients, Question};
+use crate::lesson::stops::stops;
+use crate::playground::{Clients, Question};
+use crate::run::motion::{Motion, Passage};
 
 /// A laptop and a phone.
 const LESSON_SIZES: [Viewport; 2] = [LAPTOP, VIEWPORTS[2]];

@@ -8,7 +8,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Area as _};
 use crate::diagram::motion::{Cause, Drawing};
 use crate::diagram::scene::QueueRow;
-use crate::state::motion::{ANSWER_STARTS, Action, Decision, Kind, Line, Request};
+use crate::run::motion::{ANSWER_STARTS, Action, Decision, Kind, Line, Request};
 
 /// Returns the locks and the markers of offsets, each with its consumer group.
 fn locks_and_offsets(drawing: &Drawing) -> Vec<(GroupId, Rect)> {

@@ -4,6 +4,7 @@ use lockstep_sim::base::ids::ClientId;
 
 use super::queue::{Bands, Lines};
 use super::sequence;
+use crate::base::message::MessageState;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{
     Align, Anchor, Area as _, Context, Glyph, Picture, Shape, Style, wire,
@@ -11,8 +12,7 @@ use crate::diagram::layout::{
 use crate::diagram::scene::inside::Cache;
 use crate::diagram::scene::{Link, QueueRow, Tone, Words};
 use crate::diagram::svg::Path;
-use crate::state::message::MessageState;
-use crate::state::system::Gate;
+use crate::run::system::Gate;
 
 /// The parts of a card that the listener and the gate before it take.
 const LISTENER_FRACTION: f64 = 0.27;

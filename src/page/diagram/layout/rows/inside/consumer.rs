@@ -11,7 +11,7 @@ use crate::diagram::layout::{Align, Anchor, Area as _, Context, Metrics, Picture
 use crate::diagram::scene::inside::{ConsumerInside, Served};
 use crate::diagram::scene::{Consumer, Host, Link, Lock, QueueRow};
 use crate::diagram::svg::Path;
-use crate::state::system::ThreadPool;
+use crate::run::system::ThreadPool;
 
 /// Width of the broker's lock with its texts.
 const LOCK_EM: f64 = 8.2;

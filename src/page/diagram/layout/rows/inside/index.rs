@@ -3,6 +3,7 @@
 use lockstep_sim::world::subject::Subject;
 
 use super::sequence;
+use crate::base::message::MessageState;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::panel::ringed;
 use crate::diagram::layout::{
@@ -10,7 +11,6 @@ use crate::diagram::layout::{
 };
 use crate::diagram::scene::inside::{Index, IndexEntry};
 use crate::diagram::scene::{ShelfKind, Words};
-use crate::state::message::MessageState;
 
 /// Space beside and between the rows, in which the path runs.
 pub(super) const GUTTER: f64 = 14.0;

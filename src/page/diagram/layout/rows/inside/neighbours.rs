@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use lockstep_sim::base::ids::{BrokerId, ProducerId};
 
 use super::SECTION_GAP;
+use crate::base::message::MessageState;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::rows::{shelf, wires};
 use crate::diagram::layout::{
@@ -13,7 +14,6 @@ use crate::diagram::layout::{
 use crate::diagram::scene::inside::Inside;
 use crate::diagram::scene::{Consumer, Link, Sign, Status, Task, Tone};
 use crate::diagram::svg::Path;
-use crate::state::message::MessageState;
 
 /// Least width of a consumer's card below the open node.
 const CARD_EM: f64 = 13.0;

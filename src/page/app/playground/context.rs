@@ -1,0 +1,67 @@
+//! The playground's state and requests, which components reach through a Yew context.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::world::subject::Subject;
+use yew::prelude::*;
+
+use crate::lesson::stops::Stop;
+use crate::playground::{Control, Notice, Question, Report, Task, Why};
+
+/// A request to the app.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Request {
+    Use(Control),
+    /// Chooses the delay level of the next sends; 0 is none.
+    SetDelay(u8),
+    SetSpeed(f64),
+    /// Selects a node and opens its card.
+    OpenCard(Subject),
+    SkipWait,
+    /// Opens or closes the answer to "Why?".
+    ShowWhy(bool),
+    /// Returns to the run with which the playground opened.
+    Reset,
+    /// Returns to the lesson or slide.
+    Leave,
+    /// Plays a ready question in place of the run.
+    Ask(Question),
+    ContinueLastRun,
+    DismissNotice,
+}
+
+/// The context value.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Playground {
+    pub report: Rc<Report>,
+    pub why: Option<Why>,
+    pub task: Option<Task>,
+    /// The stretches of time that "Skip the wait" has passed.
+    pub skipped: Vec<Range<Ms>>,
+    /// The reason why the last control had no effect.
+    pub error: Option<String>,
+    pub notice: Option<Notice>,
+    /// The stop of the lesson that the run continues.
+    pub lesson_stop: Option<Stop>,
+    /// The length of the timeline: that of the report, unless the run has an end of its own.
+    pub timeline_ms: Ms,
+    pub delay_level: u8,
+    /// The index of the finding for which Results has asked for remedies.
+    pub finding: Option<usize>,
+    pub send: Callback<Request>,
+}
+
+impl Playground {
+    /// Returns an event handler that sends `request`.
+    pub(crate) fn on<E: 'static>(&self, request: Request) -> Callback<E> {
+        self.send.reform(move |_| request.clone())
+    }
+}
+
+/// Returns the context, or `None` outside the playground.
+#[hook]
+pub(crate) fn use_playground() -> Option<Playground> {
+    use_context::<Option<Playground>>().flatten()
+}

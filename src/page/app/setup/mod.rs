@@ -1,0 +1,150 @@
+//! Handling of Setup's [`Request`]s, and recording of the messages that change the source.
+
+pub(crate) mod context;
+use std::rc::Rc;
+
+use lockstep_scenario::{load, with_title};
+use yew::Callback;
+
+use super::Root;
+use crate::app::msg::{Msg, Tab};
+use crate::app::setup::context::{Request, Setup};
+use crate::base::history::{History, Version};
+use crate::base::storage::title_of;
+use crate::i18n::Locale;
+use crate::i18n::panel::new_scenario;
+use crate::lesson::scenario::Scenario;
+use crate::playground::recent;
+
+pub(super) struct SetupState {
+    pub(super) shows_setup: bool,
+    pub(super) shows_requests: bool,
+    /// The source that was last added to the recent scenarios from here.
+    recorded: Option<Rc<str>>,
+    /// The last scenario that a request or an undo opened.
+    pub(super) opened: Option<Rc<Scenario>>,
+    send: Callback<Request>,
+}
+
+impl SetupState {
+    pub(crate) fn new(send: Callback<Request>) -> Self {
+        Self { shows_setup: false, shows_requests: false, recorded: None, opened: None, send }
+    }
+}
+
+impl Root {
+    /// Returns the value of the playground context.
+    pub(super) fn setup_context(&self) -> Setup {
+        let state = &self.setup;
+        Setup {
+            shows_setup: state.shows_setup,
+            shows_results: self.state.shows_results,
+            shows_requests: state.shows_requests,
+            place: self.chunk.code.and_then(|code| (code.playground_place)(self)),
+            can_undo: self.play.history().can_undo(),
+            can_redo: self.play.history().can_redo(),
+            keeps_input: state.opened.as_ref().is_some_and(|s| Rc::ptr_eq(s, self.play.scenario())),
+            send: state.send.clone(),
+        }
+    }
+
+    /// Handles a message like [`Self::act`], and records its change to the source. Returns whether
+    /// to render.
+    pub(super) fn act_with_history(&mut self, msg: Msg) -> bool {
+        let (scenario, text, now_ms) =
+            (Rc::clone(self.play.scenario()), self.play.text(), self.play.now());
+        let is_in_editor = self.state.tab == Tab::Scenario && !self.setup.shows_setup;
+        let (mut replaced, mut is_navigation) = (None, false);
+        match msg.inner() {
+            Msg::OpenTab(Tab::Scenario) => self.setup.shows_setup = false,
+            Msg::New => self.setup.shows_setup = self.state.picker_open || !is_in_editor,
+            _ => {}
+        }
+        match &msg {
+            Msg::RunText(_) | Msg::New | Msg::RestorePrevious => {
+                replaced = Some(Version { text, at_ms: Some(now_ms) });
+            }
+            Msg::Opened { .. } | Msg::Changed { .. } | Msg::Follow => is_navigation = true,
+            _ => {}
+        }
+        let is_share = matches!(msg, Msg::Share);
+        let render = self.act(msg);
+        if is_share && self.play.edited().is_some() && self.comparison.is_none() {
+            // The run's hash counts scheduled commands, so an injected command and its source line
+            // give the same events but different hashes. Continue as the link will.
+            self.reopen(&Version { text: self.play.text(), at_ms: None });
+        }
+        if let Some(replaced) = replaced {
+            self.play.record(replaced);
+        }
+        if is_navigation && !Rc::ptr_eq(&scenario, self.play.scenario()) {
+            self.play.set_history(History::default());
+            self.setup.shows_setup = false;
+            let opened = Rc::clone(self.play.scenario());
+            if opened.id.is_empty() {
+                self.play.open_linked_bookmarks(&opened.text);
+            }
+            self.show_linked_panel();
+        }
+        // A link with errors opens in the editor.
+        self.setup.shows_setup &= !is_navigation || self.state.offered.is_none();
+        render
+    }
+
+    pub(super) fn handle_setup(&mut self, request: Request) {
+        // The request may leave this position.
+        self.save_position();
+        let (text, now_ms) = (self.play.text(), self.play.now());
+        match request {
+            Request::ShowSetup => {
+                self.require_workbench();
+                self.setup.shows_setup = true;
+                self.state.act(Msg::OpenTab(Tab::Scenario));
+            }
+            Request::ShowResults(is_shown) => self.show_results(is_shown),
+            Request::ShowRequests(is_shown) => self.setup.shows_requests = is_shown,
+            Request::Open(new) if load(&new).is_err() => {
+                (self.state.offered, self.setup.shows_setup) = (Some(new), false);
+            }
+            Request::Open(ref new) | Request::Restart(ref new) => {
+                let is_template = Locale::ALL.iter().any(|locale| *text == *new_scenario(*locale));
+                if matches!(request, Request::Open(_)) && !is_template {
+                    self.add_to_recent(None);
+                }
+                self.act(Msg::RunText(Rc::clone(new)));
+                self.setup.opened = Some(Rc::clone(self.play.scenario()));
+                // A preset is not a version of the scenario that it replaces.
+                let is_version =
+                    matches!(request, Request::Restart(_)) && title_of(new) == title_of(&text);
+                self.add_to_recent(is_version.then_some(&text));
+                self.play.record(Version { text, at_ms: Some(now_ms) });
+            }
+            Request::Retitle(title) => {
+                let is_placeholder = |about: &str| new_scenario(Locale::En).contains(about);
+                // After `#` and a space, the rest of the line would be a comment.
+                let retitled = |title: &str| with_title(&text, title, is_placeholder);
+                if let Ok(new) = retitled(&title).or_else(|_| retitled(&title.replace('#', "＃")))
+                {
+                    self.handle_setup(Request::Continue(new.into()));
+                }
+                self.share();
+            }
+            Request::Continue(new) => self.play.continue_with(new),
+            Request::Redo => self.play.redo_change(),
+        }
+        self.apply_effects();
+    }
+
+    /// Adds the user's own scenario to the recent ones, in place of its `earlier` version if that was
+    /// added in the same way.
+    pub(super) fn add_to_recent(&mut self, earlier: Option<&Rc<str>>) {
+        let text = self.play.text();
+        let is_lesson = self.play.scenario().lesson_id().is_some() && !self.play.is_playground();
+        if is_lesson || earlier == Some(&text) {
+            return;
+        }
+        let recorded = self.setup.recorded.replace(Rc::clone(&text));
+        let earlier = recorded.filter(|recorded| Some(recorded) == earlier);
+        recent::record_version(earlier.as_deref(), &text, js_sys::Date::now() as u64);
+    }
+}

@@ -1,0 +1,10 @@
+//! What every feature builds on: storage, time slices, the clock and message states.
+
+pub(crate) mod clock;
+pub(crate) mod comments;
+pub(crate) mod deferred;
+pub(crate) mod history;
+pub(crate) mod message;
+pub(crate) mod render_schedule;
+pub(crate) mod slice;
+pub(crate) mod storage;

@@ -1,0 +1,87 @@
+//! Access to Web Storage, and notification of changes.
+
+use std::cell::{OnceCell, RefCell};
+use std::rc::{Rc, Weak};
+
+use gloo_events::EventListener;
+use js_sys::Reflect;
+use web_sys::Storage;
+use yew::Callback;
+
+use super::Area;
+use crate::web::platform::embed::is_embedded;
+use crate::web::platform::storage::{shared_storage, tab_storage};
+
+fn storage(area: Area) -> Option<Storage> {
+    match area {
+        Area::Shared => shared_storage(),
+        Area::Tab => tab_storage(),
+    }
+}
+
+pub(super) fn get(area: Area, key: &str) -> Option<String> {
+    storage(area)?.get_item(key).ok()?
+}
+
+/// Returns false if storage is full or blocked. An embedded player discards the value by design.
+pub(super) fn set(area: Area, key: &str, value: &str) -> bool {
+    is_embedded() || storage(area).is_some_and(|storage| storage.set_item(key, value).is_ok())
+}
+
+pub(super) fn remove(area: Area, key: &str) {
+    if let Some(storage) = storage(area) {
+        // This fails only if storage is blocked.
+        let _ = storage.remove_item(key);
+    }
+}
+
+pub(super) fn keys(area: Area) -> Vec<String> {
+    let Some(storage) = storage(area) else { return Vec::new() };
+    (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?).collect()
+}
+
+/// A subscription to changes, which ends when it is dropped.
+pub(crate) struct Watcher {
+    prefix: &'static str,
+    onchange: Callback<()>,
+}
+
+thread_local! {
+    static WATCHERS: RefCell<Vec<Weak<Watcher>>> = const { RefCell::new(Vec::new()) };
+    static OTHER_TABS: OnceCell<Option<EventListener>> = const { OnceCell::new() };
+}
+
+/// Calls `onchange` after any tab has changed a key that starts with `prefix`.
+pub(crate) fn watch(prefix: &'static str, onchange: Callback<()>) -> Rc<Watcher> {
+    OTHER_TABS.with(|listener| {
+        listener.get_or_init(listen_to_other_tabs);
+    });
+    let watcher = Rc::new(Watcher { prefix, onchange });
+    WATCHERS.with_borrow_mut(|all| {
+        all.retain(|watcher| watcher.strong_count() > 0);
+        all.push(Rc::downgrade(&watcher));
+    });
+    watcher
+}
+
+fn listen_to_other_tabs() -> Option<EventListener> {
+    Some(EventListener::new(&web_sys::window()?.into(), "storage", |event| {
+        super::retry();
+        // The key is null if storage was cleared.
+        let key = Reflect::get(event, &"key".into()).ok().and_then(|key| key.as_string());
+        notify(&key.unwrap_or_default());
+    }))
+}
+
+/// Notifies the watchers of `key`, or all of them if it is empty. They run in a microtask, because
+/// the caller may be in the middle of an update.
+pub(super) fn notify(key: &str) {
+    let key = key.to_owned();
+    wasm_bindgen_futures::spawn_local(async move {
+        for watcher in WATCHERS.with_borrow(Vec::clone).iter().filter_map(Weak::upgrade) {
+            if key.is_empty() || key.starts_with(watcher.prefix) {
+                watcher.onchange.emit(());
+            }
+        }
+    });
+}

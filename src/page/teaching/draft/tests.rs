@@ -1,0 +1,329 @@
+#![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+use lockstep_scenario::{Lang, Program, load};
+
+use super::*;
+use crate::base::storage::in_memory;
+use crate::i18n::panel::new_scenario;
+use crate::lesson::scenario::FIRST_TEXT;
+use crate::playground::{Clients, OutcomeText, Question, STARTER, propose_steps};
+use crate::teaching::store;
+use crate::teaching::track::Content;
+
+const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
+const CRASH: &str = "at 3s p1 sends A1\nat 3.3s p1 sends A2\nat 4s c1 crashes\n";
+
+fn prose(text: &str) -> Prose {
+    Prose { text: text.to_owned(), chinese: None }
+}
+
+fn proposed(source: &str, locale: Locale) -> Draft {
+    let scenario = Scenario::read("", source).unwrap();
+    let draft = Draft::new(&scenario, propose_steps(&scenario, 0, locale, &|| false));
+    Draft { title: prose("Mine"), ..draft }
+}
+
+fn shop(actions: &str) -> Draft {
+    proposed(&format!("{STARTER}{actions}"), Locale::En)
+}
+
+fn quiz(question: &str, answers: [&str; 2]) -> Option<Quiz> {
+    let mut answers = answers.map(|text| Answer { text: prose(text), ..Answer::default() });
+    answers[1].is_correct = true;
+    Some(Quiz { question: prose(question), answers: answers.into(), ..Quiz::default() })
+}
+
+/// Compiles the lesson, which must have the run that it was made from.
+fn lesson(draft: &Draft) -> Program {
+    let source = draft
+        .to_source()
+        .unwrap_or_else(|error| panic!("{error:?}: {:?}", load(&draft.print()).err()));
+    let program = load(&source).unwrap();
+    assert_eq!(program.journal(), load(&draft.source).unwrap().journal());
+    program
+}
+
+#[test]
+fn sends_a_crash_and_its_outcome_become_three_steps() {
+    let program = lesson(&shop(CRASH));
+    let captions: Vec<&str> = program.steps.iter().map(|step| &*step.text.en).collect();
+
+    assert_eq!(captions.len(), 3, "{captions:?}");
+    assert!(captions[0].starts_with("Shop sends A1 A2."), "{captions:?}");
+    assert!(captions[1].starts_with("c1 crashes.") && captions[1].contains("lock"), "{captions:?}");
+    assert!(captions[2].starts_with("c2 took over"), "{captions:?}");
+    assert_eq!(program.until_ms, program.steps[2].at_ms + 1_000);
+    assert_eq!(program.title, Text { en: "Mine".into(), zh: None });
+}
+
+#[test]
+fn every_ready_question_becomes_a_lesson() {
+    for question in Question::all() {
+        for locale in Locale::ALL {
+            let (source, _) = question.scenario(Clients::Remoting).unwrap();
+            let steps = lesson(&proposed(&source, locale)).steps;
+            let prompt = OutcomeText(locale).nothing_sent();
+            assert!(steps.iter().all(|step| !step.text.en.contains(&prompt)), "{}", question.id);
+            assert!(steps.is_sorted_by(|a, b| a.at_ms < b.at_ms), "{}", question.id);
+        }
+    }
+}
+
+#[test]
+fn a_lesson_from_a_built_in_one_has_none_of_its_claims() {
+    let program = lesson(&proposed(FIRST_TEXT, Locale::En));
+    assert!(program.asks.is_empty() && program.goals.is_empty() && program.expectations.is_empty());
+    assert_eq!(program.about, Text::default());
+}
+
+#[test]
+fn a_new_scenario_loses_its_placeholders() {
+    for locale in Locale::ALL {
+        let scenario = Scenario::read("", new_scenario(locale)).unwrap();
+        assert!(Draft::new(&scenario, Vec::new()).title.is_blank());
+        assert_eq!(lesson(&proposed(&scenario.text, locale)).about, Text::default());
+    }
+}
+
+#[test]
+fn editing_a_written_lesson_keeps_all_its_content() {
+    let content = |source: &str| {
+        let program = load(source).unwrap();
+        let steps: Vec<_> =
+            program.steps.into_iter().map(|step| (step.at_ms, step.text, step.notes)).collect();
+        let asks: Vec<_> = program
+            .asks
+            .into_iter()
+            .map(|ask| (ask.at_ms, ask.question, ask.choices, ask.notes))
+            .collect();
+        let statements = source.lines().filter(|line| line.starts_with(char::is_alphabetic));
+        (program.title, program.until_ms, steps, asks, statements.count())
+    };
+
+    for (id, text) in LESSONS {
+        let own = text.replacen(title_of(text), "Mine", 1);
+        let draft = Draft::new(&Scenario::read("", &own).unwrap(), Vec::new());
+        assert_eq!(draft.to_source().map(|source| content(&source)), Ok(content(&own)), "{id}");
+    }
+}
+
+#[test]
+fn a_question_is_asked_on_the_picture_of_the_step_before() {
+    let mut draft = shop(CRASH);
+    draft.steps[2].quiz = quiz("Who gets A2", ["c1", "c2"]);
+    let program = lesson(&draft);
+
+    let ask = &program.asks[0];
+    assert_eq!((&*ask.question.en, ask.at_ms), ("Who gets A2", program.steps[1].at_ms + 1));
+    assert!(!ask.choices[0].right && ask.choices[1].right);
+}
+
+#[test]
+fn typed_text_stays_text() {
+    let mut draft = shop(CRASH);
+    for text in [
+        "<b>\"a\" & #7</b>",
+        "5s later，“A1” 到达。",
+        "：at 2s p1 sends A2",
+        "a | b * `c`",
+        "500 ms pass.",
+    ] {
+        let answer = text.replace('|', "/");
+        draft.title = prose(text);
+        draft.steps[0].caption = prose(text);
+        draft.steps[0].notes = vec![prose(text)];
+        draft.steps[0].quiz = quiz(&format!("{answer}?"), [&answer, "no"]);
+
+        let program = lesson(&draft);
+        let step = &program.steps[0];
+        assert_eq!([&program.title.en, &step.text.en, &step.notes[0].en], [text; 3]);
+        assert_eq!(step.at_ms, draft.steps[0].at_ms, "{text}");
+        assert_eq!(program.asks[0].question.en, format!("{answer}?"));
+        assert_eq!(program.asks[0].choices[0].text.en, answer);
+    }
+
+    draft.steps[0].caption = prose("One\nat 2s p1 sends A2\u{2028}seed 3");
+    assert_eq!(lesson(&draft).steps[0].text.en, "One. at 2s p1 sends A2 seed 3");
+}
+
+#[test]
+fn text_that_is_missing_or_would_be_lost_is_reported_at_its_step() {
+    let valid = shop(CRASH);
+    let rejects = |step, problem, change: fn(&mut Draft)| {
+        let mut draft = valid.clone();
+        change(&mut draft);
+        assert_eq!(draft.to_source(), Err(DraftError { step, problem }));
+    };
+
+    rejects(None, Problem::NoTitle, |draft| draft.title = prose(" "));
+    rejects(None, Problem::TitleTaken, |draft| draft.title = prose("Playground"));
+    rejects(None, Problem::TitleTaken, |draft| draft.title = prose(title_of(FIRST_TEXT)));
+    rejects(None, Problem::NoSteps, |draft| draft.steps.clear());
+    rejects(Some(1), Problem::NoCaption, |draft| draft.steps[1].caption = prose(" \n"));
+    rejects(Some(1), Problem::Comment, |draft| draft.steps[1].caption = prose("Order # 7"));
+    rejects(Some(1), Problem::Comment, |draft| draft.steps[1].notes.push(prose("#")));
+    rejects(Some(0), Problem::TooLong, |draft| draft.steps[0].caption = prose(&"a".repeat(20_000)));
+    rejects(Some(2), Problem::IncompleteQuestion, |draft| {
+        draft.steps[2].quiz = quiz("Who?", ["", "c2"])
+    });
+    rejects(Some(2), Problem::Outdated, |draft| {
+        draft.steps[2].other_lines = "show consumer c9\n".into()
+    });
+}
+
+#[test]
+fn a_stored_draft_keeps_its_edits_when_the_run_goes_on() {
+    let mut draft = shop(CRASH);
+    draft.steps[0].caption = prose("Two messages.");
+    draft.steps[0].is_edited = true;
+    draft.steps.pop();
+    draft.save();
+    assert_eq!(shop(CRASH).restored(), draft);
+
+    let longer = shop(&format!("{CRASH}at 9s c2 crashes\n")).restored();
+    assert!(longer.has_outdated_steps);
+    assert_eq!(longer.steps[0], draft.steps[0]);
+    assert!(longer.steps.iter().any(|step| step.caption.text.starts_with("c2 crashes")));
+}
+
+#[test]
+fn an_edited_step_follows_its_action_when_another_comes_between() {
+    let mut draft = shop(CRASH);
+    draft.steps[1].caption = prose("It is gone.");
+    draft.steps[1].is_edited = true;
+    assert_eq!(draft.steps[1].at_ms, 5_000);
+    draft.save();
+
+    let changed = shop(&format!("{CRASH}at 4.3s p1 sends B1\n")).restored();
+    assert_eq!(changed.steps[1], Step { at_ms: 4_299, ..draft.steps[1].clone() });
+    assert!(changed.steps.iter().all(|step| !step.caption.text.starts_with("c1 crashes")));
+}
+
+#[test]
+fn a_finished_lesson_is_stored_and_an_edit_replaces_it_unless_retitled() {
+    let first = shop(CRASH).to_source().unwrap();
+    let edited = first.replace("c1 crashes.", "It is gone.");
+    let variant = edited.replace("Mine", "Other");
+    for (source, earlier) in
+        [(&*first, STARTER), (&edited, &first), (&variant, &edited), (&variant, &variant)]
+    {
+        FinishedLesson::new(source, earlier).unwrap().keep();
+    }
+
+    let [(_, track)] = &store::tracks()[..] else { panic!("expected one track") };
+    let stored: Vec<Content> = track.items.iter().map(|item| item.content.clone()).collect();
+    assert_eq!(stored, [edited, variant].map(|source| Content::own(&source).unwrap()));
+}
+
+#[test]
+fn a_slide_has_the_headings_and_notes_that_were_typed() {
+    let mut draft = shop(CRASH);
+    draft.steps[0].caption = prose("Orderly vs. concurrent listeners. They differ.");
+    draft.steps[1].caption = prose("A second broker\nClients find it later.");
+    draft.steps[1].notes = vec![prose("- first\n\n- second")];
+
+    let steps = lesson(&draft).steps;
+    assert_eq!(steps[0].heading(Lang::En), "Orderly vs. concurrent listeners");
+    assert_eq!(
+        [steps[1].heading(Lang::En), steps[1].rest(Lang::En)],
+        ["A second broker", "Clients find it later."]
+    );
+    assert_eq!(Vec::from_iter(steps[1].notes.iter().map(|note| &note.en)), ["- first", "- second"]);
+}
+
+#[test]
+fn a_question_and_its_answers_may_have_any_characters() {
+    for (question, answers) in [
+        ("Why? Choose one.", ["Really?", "No"]),
+        ("Is it a || b?", ["TagA || TagB", "Subscribe to *"]),
+        ("选一个", ["*", r"甲｜乙 C:\"]),
+    ] {
+        let mut draft = shop(CRASH);
+        draft.steps[1].quiz = quiz(question, answers);
+
+        let ask = &lesson(&draft).asks[0];
+        assert_eq!(ask.question.en, question);
+        assert_eq!(
+            Vec::from_iter(ask.choices.iter().map(|choice| (&*choice.text.en, choice.right))),
+            [(answers[0], false), (answers[1], true)]
+        );
+    }
+}
+
+#[test]
+fn a_draft_outlasts_its_tab_and_its_saved_lesson_can_be_continued() {
+    let fresh = |actions| Draft { title: Prose::default(), ..shop(actions) }.restored();
+    let draft = shop(CRASH);
+    draft.save();
+    in_memory::remove(Area::Tab, &draft.key());
+    assert_eq!(fresh(CRASH), draft);
+
+    draft.finish();
+    assert_eq!(fresh(CRASH).finish(), draft.to_source().unwrap());
+    assert_eq!(fresh("at 3s p1 sends B1\n").title, Prose::default());
+}
+
+#[test]
+fn a_draft_follows_its_run_after_a_rehearsal_and_no_other() {
+    let fresh = |actions: &str| Draft { title: Prose::default(), ..shop(actions) }.restored();
+    let mut draft = shop(CRASH);
+    draft.steps[0].caption = prose("Two messages.");
+    draft.steps[0].is_edited = true;
+    draft.save();
+
+    let other = fresh("at 4s p1 sends B1\n");
+    assert_eq!(other.title, Prose::default());
+    other.save();
+    assert_eq!(fresh(CRASH), draft);
+
+    draft.finish();
+    let longer = fresh(&format!("{CRASH}at 9s p1 sends B1\n"));
+    assert_eq!((&longer.title, &longer.steps[0]), (&draft.title, &draft.steps[0]));
+    assert_eq!(longer.finish(), draft.to_source().unwrap(), "it replaces the presented lesson");
+}
+
+fn rename(draft: &mut Draft, head: &str, locale: Locale, text: &str) {
+    let index = draft.names.iter().position(|name| name.head.starts_with(head)).unwrap();
+    draft.rename(index, locale, text.to_owned());
+}
+
+#[test]
+fn new_names_replace_those_of_the_shop_in_both_languages_and_in_the_captions() {
+    let mut draft = proposed(&format!("{STARTER}{CRASH}"), Locale::Zh);
+    for typed in ["", "A", "退款服务"] {
+        rename(&mut draft, "label p1", Locale::Zh, typed);
+    }
+    rename(&mut draft, "label A", Locale::Zh, "退款单 7");
+    rename(&mut draft, "event A1", Locale::Zh, "申请");
+
+    let caption = lesson(&draft).steps.remove(0).text.en;
+    assert!(caption.starts_with("退款服务发送") && caption.contains("A1"), "{caption}");
+
+    let source = draft.to_source().unwrap();
+    for line in ["label p1: 退款服务", "label A: 退款单 7", "event A1 B1 C1 D1 E1 F1: 申请"]
+    {
+        assert!(source.lines().any(|own| own == line), "{source}");
+    }
+    assert!(["Shop", "商城", "订单 1064"].iter().all(|old| !source.contains(old)), "{source}");
+}
+
+#[test]
+fn a_name_survives_a_change_of_the_run() {
+    let mut draft = shop(CRASH);
+    rename(&mut draft, "label p1", Locale::En, "Refunds");
+    draft.save();
+
+    let longer = shop(&format!("{CRASH}at 70s p1 sends A3\n")).restored();
+    assert!(lesson(&longer).steps[0].text.en.starts_with("Refunds sends"));
+}
+
+#[test]
+fn an_own_lesson_goes_before_the_closing_slides() {
+    let track = "track 2\nslide Welcome\nlesson C1\nslide Summary\nslide Thanks\n";
+    let key = store::add_track(track);
+    let source = shop(CRASH).to_source().unwrap();
+
+    let track = FinishedLesson::new(&source, &source).unwrap().add_to_track(Some(&key));
+    let titles = Vec::from_iter(track.items.iter().map(|item| item.content.title(Locale::En)));
+    assert_eq!(titles[2..], ["Mine", "Summary", "Thanks"]);
+}

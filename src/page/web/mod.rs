@@ -1,0 +1,11 @@
+//! The browser's side of the page. Its components render a `Frame` and send messages to the app.
+//! Geometry and texts are tested natively.
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod diagram;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod measure;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod platform;
+pub(crate) mod screens;
+pub(crate) mod widgets;

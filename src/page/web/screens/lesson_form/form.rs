@@ -1,0 +1,211 @@
+//! The state and the layout of the lesson form.
+
+use std::rc::Rc;
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::FormText;
+use super::finish::FinishButtons;
+use super::preview::StepPreview;
+use super::step::step_fields;
+use crate::app::frame::Frame;
+use crate::app::teaching::context::{Request, use_teaching};
+use crate::base::slice::Slice;
+use crate::i18n::{Locale, clock};
+use crate::lesson::scenario::Scenario;
+use crate::playground::propose_steps;
+use crate::teaching::draft::{Draft, DraftError, Name, Step};
+use crate::web::platform::real_time;
+use crate::web::widgets::focus;
+use crate::web::widgets::icon::{Icon, icon};
+use crate::web::widgets::storage::DeleteButton;
+
+const STYLE: &str = include_str!("../../../../../www/styles/lesson-form.css");
+
+/// The time for proposing steps, in real ms. A run with heavy traffic gets fewer.
+const PROPOSAL_MS: f64 = 3_000.0;
+
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct State {
+    pub draft: Draft,
+    /// The index of the step whose picture is shown.
+    pub selected: usize,
+    pub deleted: Vec<Step>,
+    pub error: Option<DraftError>,
+}
+
+impl Reducible for State {
+    type Action = Box<dyn FnOnce(&mut Self)>;
+
+    fn reduce(self: Rc<Self>, change: Self::Action) -> Rc<Self> {
+        let mut state = Self::clone(&self);
+        change(&mut state);
+        if state.draft != self.draft {
+            state.error = None;
+            state.draft.save();
+        }
+        Rc::new(state)
+    }
+}
+
+pub(super) struct Form {
+    pub state: UseReducerHandle<State>,
+    pub locale: Locale,
+}
+
+impl Form {
+    /// Returns an event handler that changes the state.
+    pub(super) fn on<E: 'static>(
+        &self,
+        change: impl Fn(&mut State, E) + Clone + 'static,
+    ) -> Callback<E> {
+        let dispatcher = self.state.dispatcher();
+        Callback::from(move |event| {
+            let change = change.clone();
+            dispatcher.dispatch(Box::new(move |state| change(state, event)));
+        })
+    }
+
+    /// Renders the error of a step, or that of the whole lesson.
+    pub(super) fn error(&self, step: Option<usize>) -> Html {
+        let error = self.state.error.filter(|error| error.step == step);
+        html! {
+            if let Some(error) = error {
+                <p class="teaching-error" role="alert" tabindex="-1">{ FormText(self.locale).problem(error.problem) }</p>
+            }
+        }
+    }
+}
+
+/// Returns the text of an `input`, or of a `textarea`, which has the same property.
+pub(super) fn value(event: &InputEvent) -> String {
+    event.target_unchecked_into::<HtmlInputElement>().value()
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub frame: Rc<Frame>,
+    pub proposes_steps: bool,
+}
+
+fn new_draft(Props { frame, proposes_steps }: &Props) -> Draft {
+    // The frame's scenario lacks the latest actions, which only its text has.
+    let Ok(scenario) = Scenario::read("", frame.text()) else { return Draft::default() };
+    if !proposes_steps {
+        return Draft::new(&scenario, Vec::new());
+    }
+
+    let slice = Slice::new(real_time::now_ms, PROPOSAL_MS);
+    Draft::new(&scenario, propose_steps(&scenario, frame.now_ms, frame.locale, &|| slice.is_over()))
+}
+
+/// Closes the form when a link or the Back button opens another scenario behind it.
+#[hook]
+fn use_close_on_other_scenario(frame: &Frame) {
+    let send = use_teaching().send;
+    let title = &frame.scenario.program.title;
+    let first_title = use_memo((), |()| title.clone());
+    use_effect_with(*first_title != *title, move |has_changed| {
+        if *has_changed {
+            send.emit(Request::Show(None));
+        }
+    });
+}
+
+#[component]
+pub(crate) fn LessonForm(props: &Props) -> Html {
+    let locale = props.frame.locale;
+    let text = FormText(locale);
+    let initial = use_memo((), |()| new_draft(props));
+    let state =
+        use_reducer_eq(|| State { draft: Draft::clone(&initial).restored(), ..State::default() });
+    use_close_on_other_scenario(&props.frame);
+    let form = Form { state, locale };
+    let draft = &form.state.draft;
+
+    let set_title = form.on(move |state, event| state.draft.title.set(locale, value(&event)));
+    let onerror = form.on(|state, error| {
+        focus::when_drawn(".lesson-form [role=alert]");
+        state.error = Some(error);
+    });
+    let selected = draft.steps.len().checked_sub(1).map(|last| form.state.selected.min(last));
+
+    html! {
+        <div class="lesson-form">
+            <style>{ STYLE }</style>
+            <div class="lesson-fields">
+                <label>{ text.title() }<input value={draft.title.get(locale).to_owned()} oninput={set_title} /></label>
+                if !draft.names.is_empty() { { name_fields(&form) } }
+                { form.error(None) }
+                <p class="muted">{ if draft.steps.is_empty() { text.no_steps() } else { text.hint() } }</p>
+                if draft.has_outdated_steps { <p class="teaching-error">{ text.outdated() }</p> }
+                <ol>{ for (0..draft.steps.len()).map(|index| step_fields(&form, index, Some(index) == selected)) }</ol>
+                { list_buttons(&form, &props.frame, initial) }
+            </div>
+            if let Some(index) = selected {
+                <StepPreview source={draft.preview_source(index)} name={text.step(index + 1)} />
+            }
+            <FinishButtons draft={draft.clone()} {locale} {onerror} />
+        </div>
+    }
+}
+
+/// Renders a field for each name in the diagram, labelled with the name that it has in the run.
+fn name_fields(form: &Form) -> Html {
+    let locale = form.locale;
+    let mut names = Vec::from_iter(form.state.draft.names.iter().enumerate());
+    names.sort_by_key(|(_, name)| name.is_event());
+
+    let field = |(index, name): (usize, &Name)| {
+        let oninput = form.on(move |state, event| state.draft.rename(index, locale, value(&event)));
+        html! {
+            <label>
+                { name.original.get(locale) }
+                <input value={name.text.get(locale).to_owned()} maxlength={name.max_chars().to_string()} {oninput} />
+            </label>
+        }
+    };
+    html! {
+        <details class="lesson-names">
+            <summary>{ FormText(locale).names() }</summary>
+            <div>{ for names.into_iter().map(field) }</div>
+        </details>
+    }
+}
+
+/// Renders the buttons that add a step, restore a deleted one and return to the `initial` draft.
+fn list_buttons(form: &Form, frame: &Frame, initial: Rc<Draft>) -> Html {
+    let locale = form.locale;
+    let text = FormText(locale);
+    let is_changed = form.state.draft != *initial;
+
+    let now_ms = frame.now_ms;
+    let add = form.on(move |state, _| {
+        focus::when_drawn(".lesson-fields .is-selected textarea");
+        state.selected = state.draft.add_step(now_ms);
+    });
+    let restore = form.on(|state, _| {
+        if let Some(step) = state.deleted.pop() {
+            focus::when_drawn(".lesson-fields .is-selected textarea");
+            state.selected = state.draft.add_step(step.at_ms);
+            state.draft.steps[state.selected] = step;
+        }
+    });
+    let can_restore = form.state.deleted.last().is_some_and(|deleted| {
+        form.state.draft.steps.iter().all(|step| step.at_ms != deleted.at_ms)
+    });
+    let discard = form.on(move |state, ()| {
+        focus::when_drawn(".lesson-form input");
+        *state = State { draft: Draft::clone(&initial), ..State::default() };
+    });
+
+    html! {<>
+        <div class="teaching-actions">
+            <button class="button" onclick={add}>{ icon(Icon::Plus) }{ text.add_step(&clock(now_ms)) }</button>
+            if can_restore { <button class="button lesson-restore" onclick={restore}>{ text.undo_delete() }</button> }
+            if is_changed { <DeleteButton label={text.discard()} {locale} ondelete={discard} /> }
+        </div>
+        <p class="small muted">{ text.add_step_hint() }</p>
+    </>}
+}

@@ -1,0 +1,49 @@
+//! The picture of the step that is being edited.
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+use crate::app::teaching::context::{Drawing, Request, use_teaching};
+use crate::lesson::scenario::Scenario;
+use crate::lesson::slides::{Slide, SlideKind};
+use crate::web::screens::presenter::Still;
+
+/// Drawing replays the run, so it waits for a pause in the typing.
+const TYPING_PAUSE_MS: u32 = 200;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    /// A scenario whose first step is drawn.
+    pub source: AttrValue,
+    pub name: AttrValue,
+}
+
+#[component]
+pub(super) fn StepPreview(Props { source, name }: &Props) -> Html {
+    let send = use_teaching().send;
+    let drawn = use_state(|| None::<(AttrValue, AttrValue, Drawing)>);
+
+    let set_drawn = drawn.setter();
+    use_effect_with((source.clone(), name.clone()), move |wanted| {
+        let (source, name) = wanted.clone();
+        let timeout = Timeout::new(TYPING_PAUSE_MS, move || {
+            let Ok(scenario) = Scenario::read("", &source) else { return set_drawn.set(None) };
+            let Some(step) = scenario.program.steps.first() else { return };
+            let slide = Slide { kind: SlideKind::Step(0), at_ms: step.at_ms };
+            let done = move |drawing| set_drawn.set(Some((source.clone(), name.clone(), drawing)));
+            send.emit(Request::Preview(Rc::new(scenario), slide, done.into()));
+        });
+        move || drop(timeout)
+    });
+
+    html! {
+        <figure class="lesson-preview" aria-hidden="true">
+            if let Some((source, name, drawing)) = (*drawn).clone() {
+                <Still key={source.as_str()} {drawing} />
+                <figcaption key="name" class="small muted">{ name }</figcaption>
+            }
+        </figure>
+    }
+}

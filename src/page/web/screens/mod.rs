@@ -1,0 +1,33 @@
+//! The screens, and their dialogs and panels.
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod actions;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod code;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod course;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod embed;
+pub(crate) mod export;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod lesson;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod lesson_form;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod page_header;
+pub(crate) mod picker;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod playground;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod presenter;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod results;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod run_page;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod setup;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod track;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod welcome;
+pub(crate) mod workbench;

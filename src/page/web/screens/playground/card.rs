@@ -1,0 +1,235 @@
+//! The playground's part of the card beside a selection: its actions and its settings.
+
+use std::rc::Rc;
+
+use lockstep_scenario::{PlaygroundControl, Setup, SetupField, SetupItem, write_time};
+use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
+use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::ActionTarget;
+use yew::prelude::*;
+
+use super::action_label::action_label;
+use super::controls::power_button;
+use crate::app::frame::Frame;
+use crate::app::msg::Msg;
+use crate::app::playground::context::{Playground, Request, use_playground};
+use crate::i18n::live::LiveText;
+use crate::i18n::setup::SetupText;
+use crate::playground::Tuning;
+use crate::playground::{Behaviour, Card, CardSection, Control, ControlText, setting_values};
+use crate::run::actions::{ActionMenu, MenuKind};
+use crate::web::screens::actions::{group, with_run};
+use crate::web::widgets::focus;
+use crate::web::widgets::keys::on_escape;
+use crate::web::widgets::prose::producer_name;
+use crate::web::widgets::select::{Choice, Select};
+
+const GROUP_CONTROLS: [PlaygroundControl; 3] =
+    [PlaygroundControl::RetryLimit, PlaygroundControl::Idempotence, PlaygroundControl::Client];
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub frame: Rc<Frame>,
+    pub target: ActionTarget,
+    pub close: Callback<()>,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub(crate) fn CardActions(Props { frame, target, close, on }: &Props) -> Html {
+    let playground = use_playground().unwrap_or_default();
+    let board = &playground.report.board;
+    let text = ControlText(frame.locale);
+
+    let setup = use_memo(Rc::clone(frame.text()), |text| Setup::read(text));
+    let key = (*target, frame.generation, frame.event, group(frame), board.clone());
+    let card = use_memo(key, |_| match &*setup {
+        Some(setup) => {
+            with_run(frame, |run, _, _| Card::of(run, setup, board, *target, group(frame)))
+        }
+        None => Card::default(),
+    });
+
+    let close = close.reform(|()| focus::first_seen(&[".diagram-scroll"]));
+    // The card would cover the effect of a control.
+    let onuse = {
+        let close = close.clone();
+        playground.send.reform(move |control| {
+            close.emit(());
+            Request::Use(control)
+        })
+    };
+
+    let subject = match *target {
+        ActionTarget::Subject(subject) if subject.is_in(frame.core.read().session.world()) => {
+            Some(subject)
+        }
+        _ => None,
+    };
+    let own = match subject {
+        Some(Subject::Message(msg)) => behaviours(frame, &playground, msg, &onuse),
+        Some(Subject::Client(id)) => challenge_power_button(frame, &playground, id),
+        _ => None,
+    };
+    let is_node = matches!(subject, Some(Subject::Client(_) | Subject::Producer(_)));
+    let has_form =
+        matches!(subject, Some(Subject::Producer(_))) && playground.report.goal.is_none();
+    let open_form = on.reform(move |_| Msg::Hands(Some(ActionMenu::of(MenuKind::Send(subject)))));
+
+    html! {
+        <div class="playground-card" onkeydown={on_escape(close)}>
+            { own }
+            { section(frame, &playground, &card.common, &onuse) }
+            <small hidden={card.common.settings.is_empty()}>{ LiveText(frame.locale).replays() }</small>
+            <small hidden={!is_node || !card.common.is_empty()}>{ LiveText(frame.locale).no_settings() }</small>
+            <details hidden={card.more.is_empty()}>
+                <summary>{ text.more() }</summary>
+                <div class="playground-more">
+                    <button class="button" hidden={!has_form} aria-haspopup="dialog" onclick={open_form}>{ text.send_form() }</button>
+                    { section(frame, &playground, &card.more, &onuse) }
+                </div>
+            </details>
+        </div>
+    }
+}
+
+fn section(
+    frame: &Frame,
+    playground: &Playground,
+    section: &CardSection,
+    onuse: &Callback<Control>,
+) -> Html {
+    let button = |control: &Control| {
+        let label = action_label(frame, &playground.report.board, control)?;
+        let control = control.clone();
+        Some(
+            html! { <button class="button" onclick={onuse.reform(move |_| control.clone())}>{ label }</button> },
+        )
+    };
+
+    html! {<>
+        <div class="playground-actions" hidden={section.actions.is_empty()}>{ for section.actions.iter().filter_map(button) }</div>
+        { for section.settings.iter().map(|(item, field)| setting(frame, item, field, onuse)) }
+        { for section.tunings.iter().map(|(one, value_ms)| tuning(frame, *one, *value_ms, onuse)) }
+    </>}
+}
+
+/// Renders Crash or Restart for a challenge on a phone, whose rows have no room for the button.
+fn challenge_power_button(frame: &Frame, playground: &Playground, id: ClientId) -> Option<Html> {
+    let allowed = &playground.report.board.allowed;
+    let run = frame.core.read();
+    let world = run.session.world();
+    let (control, permission) = match world.clients[id.index()].status() {
+        Status::Ended(_) => (Control::Restart(id), PlaygroundControl::Restart),
+        _ => (Control::Crash(id), PlaygroundControl::Crash),
+    };
+
+    if !super::is_phone(frame) || allowed.is_all() || !allowed.has(permission) {
+        return None;
+    }
+    Some(power_button(frame, playground, &world.shared.names.clients[id.index()], control))
+}
+
+/// Buttons that open the cards of the producer and the consumer group, which the diagram's arrow keys
+/// do not reach. They show only while they have the focus.
+#[component]
+pub(super) fn NodeButtons(super::Props { frame, .. }: &super::Props) -> Html {
+    let playground = use_playground().unwrap_or_default();
+    let board = &playground.report.board;
+    let producer = board.producer.filter(|_| board.allowed.has(PlaygroundControl::Selector));
+    let producer = producer.and_then(|id| Some((Subject::Producer(id), producer_name(frame, id)?)));
+    let run = frame.core.read();
+    let (world, shown) =
+        (run.session.world(), frame.diagram.group.as_ref().map(|group| group.index));
+    let has_settings = GROUP_CONTROLS.into_iter().any(|one| board.allowed.has(one));
+    let member =
+        world.clients.iter().rfind(|one| has_settings && Some(one.group().index()) == shown);
+    let group =
+        member.map(|one| (Subject::Client(one.id()), world.shared.group(one.group()).name.clone()));
+    let button = |(subject, name): (Subject, String)| {
+        let onclick = focus::after_sending(
+            ".playground-card select",
+            &playground.send,
+            Request::OpenCard(subject),
+        );
+        html! { <button class="button skip-link" {onclick}>{ LiveText(frame.locale).settings_of(&name) }</button> }
+    };
+    html! { <div class="playground-nodes">{ for producer.into_iter().chain(group).map(button) }</div> }
+}
+
+fn behaviours(
+    frame: &Frame,
+    playground: &Playground,
+    msg: MsgId,
+    onuse: &Callback<Control>,
+) -> Option<Html> {
+    let text = LiveText(frame.locale);
+    let group = group(frame)?;
+    let run = frame.core.read();
+
+    let button = |behaviour: Behaviour| {
+        let label = match behaviour {
+            Behaviour::FailOnce => text.fail_once(),
+            Behaviour::FailAlways => text.fail_always(),
+            Behaviour::Slow => text.slow(),
+        };
+        let is_on = behaviour.is_on(run.session.world(), group, msg);
+        let onclick = onuse.reform(move |_: MouseEvent| Control::Toggle(msg, behaviour));
+        html! { <button class={classes!("button", is_on.then_some("primary"))} aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
+    };
+
+    let is_allowed =
+        |behaviour: &Behaviour| playground.report.board.allowed.has(behaviour.control());
+    let buttons = Behaviour::ALL.into_iter().filter(is_allowed).map(button);
+    Some(html! { <div class="playground-behaviours">{ for buttons }</div> })
+}
+
+fn setting(frame: &Frame, item: &SetupItem, field: &SetupField, onuse: &Callback<Control>) -> Html {
+    let key = field.key;
+    let values = setting_values(field);
+    let choice = |value: &String| Choice {
+        text: SetupText(frame.locale).choice(key, value).into(),
+        chosen: value == field.value_at(frame.now_ms),
+    };
+    let choices: Vec<Choice> = values.iter().map(choice).collect();
+
+    let item = item.clone();
+    let onchoose = onuse.reform(move |index: usize| {
+        Control::Set(item.clone(), key, values.get(index).cloned().unwrap_or_default())
+    });
+
+    let text = ControlText(frame.locale);
+    row(text.setting(key), text.origin(key), choices, onchoose)
+}
+
+fn tuning(frame: &Frame, tuning: Tuning, value_ms: Ms, onuse: &Callback<Control>) -> Html {
+    let mut values = tuning.values_ms.to_vec();
+    if !values.contains(&value_ms) {
+        values.push(value_ms);
+    }
+
+    let choices = values
+        .iter()
+        .map(|ms| Choice { text: write_time(*ms).into(), chosen: *ms == value_ms })
+        .collect();
+    let onchoose = onuse.reform(move |index: usize| {
+        Control::Tune(tuning, values.get(index).copied().unwrap_or(value_ms))
+    });
+    row(ControlText(frame.locale).tuning(tuning), tuning.name, choices, onchoose)
+}
+
+fn row(
+    label: &'static str,
+    origin: &'static str,
+    choices: Vec<Choice>,
+    onchoose: Callback<usize>,
+) -> Html {
+    html! {
+        <div class="playground-setting">
+            <span aria-hidden="true">{ label }</span>
+            <Select class="framed" {label} {choices} {onchoose} />
+            <small hidden={origin.is_empty()}>{ origin }</small>
+        </div>
+    }
+}

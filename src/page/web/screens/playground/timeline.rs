@@ -1,0 +1,142 @@
+//! The playground's timeline: a slider with a mark for each of the user's actions and of the
+//! scenario's commands.
+
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::protocol::pop::PopCommand;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::action_editor::{ActionEditor, EDITOR, describe};
+use super::{Props, is_phone};
+use crate::app::frame::Frame;
+use crate::app::msg::Msg;
+use crate::app::playground::context::use_playground;
+use crate::diagram::layout::width;
+use crate::i18n::live::LiveText;
+use crate::i18n::span;
+use crate::playground::ControlText;
+use crate::playground::Mark;
+use crate::web::widgets::element_width::use_width;
+use crate::web::widgets::icon::{Icon, icon};
+use crate::web::widgets::prose::chip;
+use crate::web::widgets::time_slider::use_slider;
+
+/// The font sizes of a mark, as in `playground.css`.
+const FONT_PX: f64 = 16.0;
+const SLIDE_FONT_PX: f64 = 18.0;
+/// The width added to a mark's label for padding, its button and spacing.
+const MARK_MARGIN_PX: f64 = 18.0;
+const ICON_PX: f64 = 16.0;
+/// The width of the slider's thumb. Marks are placed within the remaining width.
+const THUMB_PX: f64 = 14.0;
+/// The least width of a skipped stretch that gets a label.
+const SKIPPED_PX: f64 = 190.0;
+
+#[component]
+pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
+    let playground = use_playground().unwrap_or_default();
+    let report = &playground.report;
+    let length_ms = playground.timeline_ms.max(1);
+    let edited = use_state_eq(Vec::new);
+    let slider = use_slider(length_ms);
+    let oninput = on.reform(|event: InputEvent| {
+        Msg::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64)
+    });
+    let width_px = (f64::from(use_width(&slider)) - THUMB_PX).max(1.0);
+    let mark_ms = (widest_mark_px(frame, &report.marks) / width_px * length_ms as f64) as i64;
+
+    // Overlapping marks are merged into the last one, which shows their count.
+    let mut marks = Vec::new();
+    let mut rest = &report.marks[..];
+    while let Some(last) = rest.last() {
+        let apart = rest.partition_point(|mark| mark.at_ms < last.at_ms - mark_ms);
+        let count = rest.len() - apart;
+        let own = own_actions(&rest[apart..]);
+        rest = &rest[..apart];
+
+        let class = classes!(
+            (last.at_ms > frame.now_ms).then_some("is-future"),
+            last.is_scripted.then_some("is-scripted"),
+            own.iter().any(|mark| mark.rejection.is_some()).then_some("is-rejected")
+        );
+        let style = format!("--at:{}", last.at_ms * 1_000 / length_ms);
+        let name = own
+            .last()
+            .filter(|_| !is_phone(frame))
+            .map(|mark| ControlText(frame.locale).edit_action(&describe(frame, &mark.command)));
+        let edit = edited.setter();
+        let onclick = on.reform(move |_: MouseEvent| {
+            edit.set(own.clone());
+            Msg::Pause
+        });
+        marks.push(html! {
+            <i {class} {style} aria-hidden={name.is_none().then_some("true")}>
+                { sign(frame, last) }
+                if count > 1 { <sup>{ count }</sup> }
+                if let Some(name) = name { <button popovertarget={EDITOR} popovertargetaction="show" aria-label={name.clone()} title={name} {onclick} /> }
+            </i>
+        });
+    }
+
+    marks.reverse();
+
+    for skipped in &playground.skipped {
+        let [from, to] = [skipped.start, skipped.end].map(|ms| ms as f64 / length_ms as f64);
+        let is_free = report.marks.iter().all(|mark| !skipped.contains(&(mark.at_ms - 1)));
+        if (to - from) * width_px >= SKIPPED_PX && to <= 1.0 && is_free {
+            let time = span((skipped.end - skipped.start + 500) / 1_000 * 1_000);
+            let style = format!("--at:{}", ((from + to) * 500.0) as u32);
+            marks.push(html! { <i class="playground-skipped" {style}>{ LiveText(frame.locale).skipped(&time) }</i> });
+        }
+    }
+
+    // The marks are too small for a finger, so the header's menu opens all of them.
+    let actions = if is_phone(frame) { own_actions(&report.marks) } else { (*edited).clone() };
+
+    html! {
+        <div class="playground-timeline">
+            <input ref={slider} class="transport-slider" type="range" min="0" max={length_ms.to_string()} step="100"
+                aria-label={LiveText(frame.locale).timeline()} {oninput} />
+            <div>{ for marks }</div>
+            <ActionEditor frame={frame.clone()} {actions} />
+        </div>
+    }
+}
+
+fn widest_mark_px(frame: &Frame, marks: &[Mark]) -> f64 {
+    let font_px = if frame.presenting { SLIDE_FONT_PX } else { FONT_PX };
+    let widths = marks.iter().filter_map(label).map(|label| width(&label, font_px));
+    widths.fold(ICON_PX, f64::max) + MARK_MARGIN_PX
+}
+
+/// Returns the label of the first message that a mark sends.
+fn label(mark: &Mark) -> Option<String> {
+    let Command::Send { messages, .. } = &mark.command else { return None };
+    Some(messages.first()?.label.to_string())
+}
+
+fn own_actions(marks: &[Mark]) -> Vec<Mark> {
+    marks.iter().filter(|mark| !mark.is_scripted).cloned().collect()
+}
+
+fn sign(frame: &Frame, mark: &Mark) -> Html {
+    if let Some(chip) = label(mark).and_then(|label| chip(frame, &label, false)) {
+        return chip;
+    }
+
+    let sign = match &mark.command {
+        Command::Send { .. } | Command::SendLoad { .. } | Command::SendTransaction { .. } => {
+            Icon::Send
+        }
+        Command::StopConsumer { how: StopKind::Clean, .. } => Icon::Minus,
+        Command::StartConsumer { .. }
+        | Command::Pop(PopCommand::Start { .. })
+        | Command::AddBroker { .. } => Icon::Plus,
+        Command::UpdateTopic { .. } => Icon::Branch,
+        Command::Handle(rule) if rule.handle_ms.is_some() => Icon::Clock,
+        Command::Handle(_) => Icon::Warn,
+        _ => Icon::Bolt,
+    };
+    icon(sign)
+}
