@@ -33,7 +33,7 @@ impl Page {
         let scenario = Scenario::of_own(source, &blank)
             .unwrap_or_else(|errors| panic!("{errors:?} in {source}"));
 
-        let mut player = Player::with_real_time(Rc::new(scenario), || 0.0);
+        let mut player = Player::new(Rc::new(scenario), || 0.0);
         player.set_playground(true);
 
         let start = Version { text: script.into(), at_ms: Some(at_ms) };

@@ -1,7 +1,7 @@
 //! The Lockstep web application, a Yew front end for the simulation. To use the simulation itself,
 //! depend on `lockstep-core`.
 //!
-//! The page runs only on wasm32. Its state, player and geometry also build for native tests.
+//! The page runs only on wasm32. All but `web` also builds for native tests.
 #![cfg(any(target_arch = "wasm32", test, fuzzing))]
 #![cfg_attr(
     not(target_arch = "wasm32"),
@@ -12,7 +12,6 @@
     )
 )]
 
-#[cfg(target_arch = "wasm32")]
 mod app;
 mod base;
 mod diagram;
@@ -32,11 +31,11 @@ pub use teaching::fuzz;
 /// Starts the page, the worker or a benchmark, whichever has loaded the module.
 #[cfg(target_arch = "wasm32")]
 pub fn start() {
-    if app::run_worker_job() {
+    if web::root::run_worker_job() {
         return;
     }
     match web::measure::asked() {
         Some(asked) => web::measure::run(asked),
-        None => app::mount(),
+        None => web::root::mount(),
     }
 }

@@ -42,7 +42,8 @@ const ANALYSIS_LAYERS: [&str; 19] = [
 ];
 const NODE_KINDS: [&str; 4] = ["broker", "proxy", "producer", "consumer"];
 /// Modules of the page. Each may import only those before it.
-const PAGE_LAYERS: [&str; 7] = ["base", "lesson", "playground", "run", "teaching", "diagram", "player"];
+const PAGE_LAYERS: [&str; 7] =
+    ["base", "lesson", "playground", "run", "teaching", "diagram", "player"];
 
 /// A path used by a source file.
 struct Import {

@@ -25,6 +25,7 @@ pub use edit::diff::{StatementChange, changed_statements};
 pub use edit::format::format;
 pub use edit::hint::{HintError, apply_hint, solution, solution_with};
 pub use edit::insert_commands::with_injected_commands;
+pub use edit::notes::without_notes;
 pub use edit::quote::Quote;
 pub use edit::setup::{
     MAX_TRAFFIC_RATE, Parameter, RUN_EXTENSION_MS, Setup, SetupEdit, SetupError, SetupField,

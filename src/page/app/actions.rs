@@ -1,20 +1,17 @@
 //! Requests for manual actions on a run (sends, faults, recoveries), their undo and the action menu.
 
-use std::rc::Rc;
-
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 use lockstep_view::diagram::TokenState;
 
-use super::Root;
-use super::slices::addressed;
+use super::App;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::run::actions::{ActionMenu, MenuKind};
-use crate::run::selected_violation::SelectedViolation;
 
-impl Root {
+impl App {
     /// Injects commands into a run of a comparison.
     pub(super) fn run_manual_action(&mut self, side: Side, commands: &[Command]) {
         self.save_unchanged_position();
@@ -30,19 +27,15 @@ impl Root {
     /// Undoes the last manual action.
     pub(super) fn undo(&mut self, side: Side) {
         if !self.play.undo_action(side) {
-            self.wait_for_seek(&addressed(side, Msg::TakeBack));
+            self.wait_for_seek(&Msg::to_run(side, RunMsg::Undo));
         }
         self.apply_effects();
     }
 
     /// Deselects a violation after an event, because it may not recur in the changed run.
     pub(super) fn deselect_violation_after(&mut self, side: Side, event: u32) {
-        let stays = |violation: &Rc<SelectedViolation>| violation.event() <= event;
-        match (side, &mut self.comparison) {
-            (Side::Second, Some(comparison)) => {
-                comparison.told = comparison.told.take().filter(stays)
-            }
-            _ => self.state.violation = self.state.violation.take().filter(stays),
+        if let Some(view) = self.view_of(side) {
+            view.violation.take_if(|violation| violation.event() > event);
         }
     }
 
@@ -72,8 +65,8 @@ impl Root {
             _ => menu.side,
         };
         let selected = match (side, comparison) {
-            (Side::Second, Some(comparison)) => comparison.selection,
-            _ => self.state.selection,
+            (Side::Second, Some(comparison)) => comparison.view.selection,
+            _ => self.run_view.selection,
         };
         let what = match menu.what {
             MenuKind::Send(None) => MenuKind::Send(selected),

@@ -4,71 +4,74 @@ use lockstep_sim::world::World;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{MessageQueue, Ms, TopicId};
+use lockstep_sim::base::ids::{MessageQueue, Ms};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Differences, Side};
 use lockstep_view::diagram::{DiagramView, LockView, Options, project};
 
 use super::comparison::ComparisonState;
-use super::view_state::ViewState;
+use super::frame::MAX_QUEUES;
+use super::host::Host;
+use super::panel::ViewState;
+use super::run_view::RunView;
+use super::screen::Screen;
 use crate::app::frame::Frame;
 use crate::app::settings::Settings;
 use crate::i18n::Locale;
 use crate::lesson::scenario::{Scenario, lang};
 use crate::player::{EditedSource, Player};
 use crate::run::data::RunData;
-use crate::run::selected_violation::SelectedViolation;
-use crate::web::screens::workbench::MAX_QUEUES;
 
 /// The records around a consumer offset whose states the panels can look up.
 const SLOTS_PER_QUEUE: usize = 12;
 
-/// Builds the frame for the current state, including the second run's frame in a comparison.
-pub(super) fn frame(
-    play: &Player,
-    state: &ViewState,
-    settings: Settings,
-    revision: u64,
-    comparison: Option<&mut ComparisonState>,
-) -> Rc<Frame> {
-    let one = View {
-        scenario: play.scenario(),
-        written: play.edited(),
-        selection: state.selection,
-        violation: state.violation.clone(),
-        hover: state.hover,
-        lit: Rc::clone(&state.lit),
-        group: state.group,
-        topic: state.topic,
-        size: state.size,
-        side: None,
-        found: None,
-        parting: Rc::default(),
-    };
-    let both = comparison.zip(play.second());
-    let Some((comparison, second)) = both else {
-        return Rc::new(one.frame(play, state, settings, revision));
-    };
-    let found = comparison.found(Side::BOTH.map(|side| play.handle(side).read().session.event()));
-    let [parting, others] = comparison.queues();
-    let other = View {
-        scenario: &second.scenario,
-        written: second.written.as_ref(),
-        selection: comparison.selection,
-        violation: comparison.told.clone(),
-        hover: comparison.hover,
-        lit: Rc::clone(&comparison.lit),
-        group: comparison.group,
-        topic: comparison.topic,
-        size: comparison.size,
-        side: Some(Side::Second),
-        found: Some(Rc::clone(&found)),
-        parting: others,
-    };
-    let other = Rc::new(other.frame(play, state, settings, revision));
-    let pair = Rc::new(comparison.pair(Rc::clone(&found), other));
-    let one = View { side: Some(Side::First), found: Some(found), parting, ..one };
-    Rc::new(Frame { pair: Some(pair), ..one.frame(play, state, settings, revision) })
+/// What the frames of both runs are built from.
+pub(super) struct Inputs<'a> {
+    pub host: &'a Host,
+    pub play: &'a Player,
+    pub screen: Screen,
+    pub settings: Settings,
+    pub state: &'a ViewState,
+}
+
+impl Inputs<'_> {
+    /// Builds the frame for the current state, including the second run's frame in a comparison.
+    pub(super) fn frame(
+        &self,
+        view: &RunView,
+        revision: u64,
+        comparison: Option<&mut ComparisonState>,
+    ) -> Rc<Frame> {
+        let play = self.play;
+        let one = OneRun {
+            scenario: play.scenario(),
+            written: play.edited(),
+            view,
+            side: None,
+            found: None,
+            parting: Rc::default(),
+        };
+        let Some((comparison, second)) = comparison.zip(play.second()) else {
+            return Rc::new(one.frame(self, revision));
+        };
+
+        let found =
+            comparison.found(Side::BOTH.map(|side| play.handle(side).read().session.event()));
+        let [parting, others] = comparison.queues();
+        let other = OneRun {
+            scenario: &second.scenario,
+            written: second.written.as_ref(),
+            view: &comparison.view,
+            side: Some(Side::Second),
+            found: Some(Rc::clone(&found)),
+            parting: others,
+        };
+        let other = Rc::new(other.frame(self, revision));
+
+        let pair = Rc::new(comparison.pair(Rc::clone(&found), other));
+        let one = OneRun { side: Some(Side::First), found: Some(found), parting, ..one };
+        Rc::new(Frame { pair: Some(pair), ..one.frame(self, revision) })
+    }
 }
 
 /// Gives the diagram's producers and consumers the names that the scenario declares.
@@ -90,23 +93,18 @@ fn apply_labels(diagram: &mut DiagramView, scenario: &Scenario, locale: Locale) 
 }
 
 /// Per-run inputs of a frame.
-struct View<'a> {
+struct OneRun<'a> {
     scenario: &'a Rc<Scenario>,
     written: Option<&'a EditedSource>,
-    selection: Option<Subject>,
-    violation: Option<Rc<SelectedViolation>>,
-    hover: Option<Subject>,
-    lit: Rc<[Subject]>,
-    group: usize,
-    topic: Option<TopicId>,
-    size: (u32, u32),
+    view: &'a RunView,
     side: Option<Side>,
     found: Option<Rc<Differences>>,
     parting: Rc<BTreeSet<MessageQueue>>,
 }
 
-impl View<'_> {
-    fn frame(&self, play: &Player, state: &ViewState, settings: Settings, revision: u64) -> Frame {
+impl OneRun<'_> {
+    fn frame(&self, inputs: &Inputs<'_>, revision: u64) -> Frame {
+        let Inputs { host, play, screen, settings, state } = *inputs;
         let side = self.side.unwrap_or(Side::First);
         play.prepare_render(side);
 
@@ -127,10 +125,10 @@ impl View<'_> {
             tab: state.tab,
             panel_open: state.panel_open,
             panel_full: state.panel_full,
-            selection: self.selection.filter(|subject| subject.is_in(core.session.world())),
-            told: self.violation.clone(),
-            hover: self.hover,
-            lit: Rc::clone(&self.lit),
+            selection: self.view.selection.filter(|subject| subject.is_in(core.session.world())),
+            violation: self.view.violation.clone(),
+            hover: self.view.hover,
+            lit: Rc::clone(&self.view.lit),
             scenario: Rc::clone(self.scenario),
             until_ms: play.until_ms(),
             side: self.side,
@@ -138,29 +136,31 @@ impl View<'_> {
             parting: Rc::clone(&self.parting),
             pair: None,
             step: self.scenario.step_at(play.caption_ms()),
-            given: Rc::clone(play.answers()),
+            answers: Rc::clone(play.answers()),
             asked: play.asked(),
             open_ms: play.open_ms(),
             diagram: Rc::new(DiagramView { withheld: play.asked().is_some(), ..diagram }),
-            size: self.size,
+            size: self.view.size,
             bookmarks: play.bookmarks().all(),
             violations: core.session.violations().into(),
             core: play.handle(side).clone(),
             generation: core.generation,
             previous_text: state.previous_text.clone(),
             picker_open: state.picker_open,
-            presenting: state.presenting,
+            presenting: screen.is_presenting(),
             help_open: state.help_open,
             compare_open: state.compare_open,
             notice: state.notice.clone(),
-            hands: state.action_menu,
+            action_menu: state.action_menu,
             done: state.done.clone(),
             written: self.written.map(|written| Rc::clone(&written.text)),
             by_hand_ms: self.written.map(|written| written.from_ms),
             zoom: state.zoom,
             offered: state.offered.clone(),
             locale: settings.locale,
-            dark: state.dark,
+            dark: settings.is_dark(host),
+            shown: (self.view.group, self.view.topic),
+            matches: host.matches,
         }
     }
 
@@ -177,13 +177,13 @@ impl View<'_> {
     fn diagram(&self, core: &RunData, world: &World, now_ms: Ms) -> DiagramView {
         let session = &core.session;
         let options = Options {
-            group: self.group,
-            topic: self.topic,
+            group: self.view.group,
+            topic: self.view.topic,
             journal: session.journal(),
             columns: &|_| SLOTS_PER_QUEUE,
             clock_ms: now_ms,
             most_queues: MAX_QUEUES,
-            opened: match self.selection.filter(|subject| subject.is_in(world)) {
+            opened: match self.view.selection.filter(|subject| subject.is_in(world)) {
                 Some(Subject::Queue(queue)) => Some(queue),
                 _ => None,
             },

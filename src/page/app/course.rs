@@ -2,112 +2,78 @@
 
 use std::rc::Rc;
 
-use yew::prelude::*;
-
-use super::Root;
-use super::component::RootMsg;
-use super::fetch::fetch_lesson;
-use super::link::{Entry, Link};
+use super::App;
+use super::address::{Address, Entry};
+use super::fetch::Purpose;
+use super::screen::Page;
 use crate::app::focus_view::context::Request;
-use crate::app::frame::Frame;
-use crate::app::msg::{Msg, Tab};
-use crate::app::teaching::context::Teaching;
-use crate::i18n::Locale;
+use crate::app::msg::Tab;
 use crate::lesson::answers::Answers;
 use crate::lesson::catalogue::LessonPosition;
 use crate::lesson::harm::Results;
 use crate::lesson::progress::{Mark, Progress};
 use crate::lesson::resume::ResumePoint;
 use crate::lesson::stops::Stop;
-use crate::web::platform::paint::Painter;
-use crate::web::screens::course::CoursePage;
-use crate::web::widgets::token::Patterns;
 
+#[derive(Default)]
 pub(super) struct CourseState {
-    /// Whether the course page covers the open scenario.
-    pub is_open: bool,
-    /// Whether it was opened in order to search.
+    /// Whether the course page was opened in order to search.
     focuses_search: bool,
     /// The point that was last stored.
     recorded: Option<ResumePoint>,
-    send: Callback<RootMsg>,
 }
 
-impl CourseState {
-    pub(super) fn new(is_open: bool, send: Callback<RootMsg>) -> Self {
-        Self { is_open, focuses_search: false, recorded: None, send }
-    }
-}
-
-/// A downloaded lesson, and the point at which to open it.
-pub(super) struct Resumed {
-    point: ResumePoint,
-    source: Rc<str>,
-    /// Whether it opens behind the course page, which draws its diagram.
-    is_preview: bool,
-}
-
-impl Root {
+impl App {
     pub(super) fn shows_course(&self) -> bool {
-        self.course.is_open && !self.state.presenting
+        self.screen.shows_course()
+    }
+
+    pub(crate) fn focuses_search(&self) -> bool {
+        self.course.focuses_search
     }
 
     /// Opens the course page in a new history entry.
     pub(super) fn go_to_course(&mut self, focuses_search: bool) {
         self.save_position();
-        Link::show_course(Entry::New);
+        self.write_address(Entry::New, &Address::Course);
         self.show_course();
         self.course.focuses_search = focuses_search;
     }
 
     /// Shows the course page, which the address already names.
     pub(super) fn show_course(&mut self) {
-        if self.state.presenting {
-            self.dispatch(Msg::Present(false));
+        if self.screen.is_presenting() {
+            self.present(false);
         }
         self.play.pause();
         self.play.end_tour();
         self.close_playground();
         self.request.forget();
-        super::focus_view::follow_course();
+        super::views::follow_course();
         let state = &mut self.state;
         (state.picker_open, state.help_open, state.compare_open) = (false, false, false);
-        (state.tab, state.notice, state.action_menu, state.selection) =
-            (Tab::Lesson, None, None, None);
-        (self.course.is_open, self.course.focuses_search) = (true, false);
+        (state.tab, state.notice, state.action_menu) = (Tab::Lesson, None, None);
+        self.run_view.selection = None;
+        self.screen.open(Page::Course);
+        self.course.focuses_search = false;
         self.fetch_suggested(true);
     }
 
     /// Downloads the lesson to which Continue leads.
     pub(super) fn fetch_suggested(&mut self, is_preview: bool) {
         if let Some(point) = ResumePoint::suggested(&Progress::load()) {
-            self.fetch_point(point, is_preview);
+            self.fetch_lesson(point.place.lesson.id.into(), Purpose::Resume { point, is_preview });
         }
     }
 
-    /// Downloads a lesson, to open it at a point.
-    pub(super) fn fetch_point(&mut self, point: ResumePoint, is_preview: bool) {
-        let id = point.place.lesson.id;
-        let send = self.course.send.clone();
-        let done = Callback::from(move |msg| match msg {
-            Msg::Opened { text: source, .. } => {
-                let resumed = Resumed { point: point.clone(), source, is_preview };
-                send.emit(RootMsg::Resume(Box::new(resumed)));
-            }
-            _ if is_preview => {}
-            failure => send.emit(RootMsg::Public(failure)),
-        });
-        fetch_lesson(&self.request, &done, id.into(), None, None);
-    }
-
-    pub(super) fn resume(&mut self, Resumed { point, source, is_preview }: Resumed) {
+    pub(super) fn resume(&mut self, point: ResumePoint, source: &str, is_preview: bool) {
         // Opening a scenario would drop a request that waits for the chunk.
         if is_preview && self.chunk.has_waiting() {
             return;
         }
         let (id, run) = (point.place.lesson.id, self.play.run_number());
         self.focus.is_chosen = true;
-        self.dispatch(Msg::Opened { id: id.into(), text: source, at: None, with: None });
+        self.open_lesson(id.into(), source, None, None);
         if self.play.run_number() == run {
             self.state.notice.take_if(|_| is_preview);
             return;
@@ -116,9 +82,10 @@ impl Root {
         self.play.seek_time(0);
         let harm = Results::of(id).filter(|_| is_preview).map(|results| Stop::Step(results.step));
         self.go_to(harm.unwrap_or(point.stop));
-        self.course.is_open = is_preview;
-        if !is_preview {
-            Link::show(id);
+        if is_preview {
+            self.screen.open(Page::Course);
+        } else {
+            self.write_address(Entry::New, &Address::of_lesson(id));
             if point.is_solved {
                 self.handle_focus(Request::Solve(true));
             }
@@ -130,8 +97,8 @@ impl Root {
     pub(super) fn record_position(&mut self) {
         // The learner did not choose the first run.
         let counts = self.play.run_number() > 1
-            && !self.course.is_open
-            && !self.state.presenting
+            && self.screen.page() == Page::Run
+            && !self.screen.is_presenting()
             // A link opens the playground before the chunk creates its state.
             && !self.play.is_playground();
         let Some(place) = LessonPosition::of_scenario(self.play.scenario()).filter(|_| counts)
@@ -154,19 +121,5 @@ impl Root {
             point.save();
             self.course.recorded = Some(point);
         }
-    }
-
-    /// Renders the course page, or returns `None` if a scenario is shown.
-    pub(super) fn course_page(&self, frame: &Rc<Frame>, teaching: &Teaching) -> Option<Html> {
-        self.shows_course().then(|| html! {
-            <ContextProvider<Locale> context={frame.locale}>
-            <ContextProvider<Painter> context={self.painter.clone()}>
-                <Patterns />
-                <div key="course" class="focus-shell" inert={teaching.handout.is_some()}>
-                    <CoursePage frame={frame.clone()} focuses_search={self.course.focuses_search} on={self.on.clone()} />
-                </div>
-            </ContextProvider<Painter>>
-            </ContextProvider<Locale>>
-        })
     }
 }

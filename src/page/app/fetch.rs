@@ -1,117 +1,104 @@
-//! On-demand loading of lesson sources from the page's `lessons/` directory.
+//! Downloading a lesson from the page's `lessons/` directory.
 
-use std::cell::Cell;
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::JsFuture;
-use yew::Callback;
-
-use crate::app::msg::{Against, Msg, Notice, Start, With};
+use super::App;
+use super::address::{Against, Start, With};
+use super::effect::{Download, Effect, Event, Input};
+use super::msg::Notice;
+use super::teaching::context::Request;
+use crate::lesson::resume::ResumePoint;
 use crate::lesson::scenario::{FIRST, FIRST_TEXT};
 
-/// Counter that identifies the latest request. Responses arrive in any order; one that arrives
-/// after another scenario was requested or opened is discarded.
+/// What to do with a downloaded lesson.
+pub(super) enum Purpose {
+    Open {
+        at: Option<Start>,
+        with: Option<With>,
+    },
+    /// Opens this edit of it.
+    OpenEdited {
+        text: Rc<str>,
+        at: Option<Start>,
+        with: Option<With>,
+    },
+    /// Compares the open run with it.
+    Compare,
+    /// Opens it where the learner stopped. A preview stays behind the course page, which draws it.
+    Resume {
+        point: ResumePoint,
+        is_preview: bool,
+    },
+}
+
+/// Responses arrive in any order. One that arrives after another scenario was requested or opened is
+/// discarded.
 #[derive(Default)]
 pub(super) struct LatestRequest {
-    number: Rc<Cell<u32>>,
-    is_pending: Rc<Cell<bool>>,
+    number: u32,
+    pending: Option<(Rc<str>, Purpose)>,
 }
 
 impl LatestRequest {
-    /// Invalidates the requests in flight.
-    pub(crate) fn forget(&self) {
-        self.number.set(self.number.get().wrapping_add(1));
-        self.is_pending.set(false);
+    pub(super) fn forget(&mut self) {
+        self.pending = None;
     }
 
-    pub(crate) fn is_pending(&self) -> bool {
-        self.is_pending.get()
+    pub(super) fn is_pending(&self) -> bool {
+        self.pending.is_some()
+    }
+}
+
+impl App {
+    pub(super) fn fetch_lesson(&mut self, id: Rc<str>, purpose: Purpose) {
+        self.request.number = self.request.number.wrapping_add(1);
+        self.download_lesson(&id, Download::Lesson(self.request.number));
+        self.request.pending = Some((id, purpose));
     }
 
-    /// Starts a request. The returned closure ends it, and reports whether it is still the latest.
-    fn ask(&self) -> impl Fn() -> bool + 'static {
-        self.forget();
-        self.is_pending.set(true);
+    pub(super) fn download_lesson(&mut self, id: &str, download: Download) {
+        if id == FIRST {
+            self.send(Input::Browser(Event::Fetched(download, Some(FIRST_TEXT.into()))));
+        } else {
+            self.effects.push(Effect::Fetch(format!("lessons/{id}.scn"), download));
+        }
+    }
 
-        let own = self.number.get();
-        let latest = Rc::clone(&self.number);
-        let is_pending = Rc::clone(&self.is_pending);
-        move || {
-            let is_latest = latest.get() == own;
-            if is_latest {
-                is_pending.set(false);
+    /// Returns whether to render.
+    pub(super) fn receive_download(&mut self, download: Download, text: Option<Rc<str>>) -> bool {
+        let request = match download {
+            Download::Lesson(number) => return self.receive_lesson(number, text),
+            Download::TrackItem { loading, item } => Request::Downloaded { loading, item, text },
+            Download::List(file) => Request::Listed(file, text),
+        };
+        self.send(Input::Teaching(request));
+        false
+    }
+
+    /// On failure, the current run stays open.
+    fn receive_lesson(&mut self, number: u32, lesson: Option<Rc<str>>) -> bool {
+        let is_latest = number == self.request.number;
+        let Some((id, purpose)) = self.request.pending.take_if(|_| is_latest) else { return false };
+
+        match (purpose, lesson) {
+            (Purpose::Open { at, with }, Some(text)) => self.open_lesson(id, &text, at, with),
+            (Purpose::OpenEdited { text, at, with }, lesson) => {
+                self.open_edited_lesson(&id, lesson.as_deref(), &text, at, with);
             }
-            is_latest
+            (Purpose::Compare, Some(text)) => {
+                // Only the chunk requests a comparison.
+                if let Some(code) = self.chunk.code {
+                    (code.put_beside)(self, Against::Lesson(id), &text);
+                }
+            }
+            (Purpose::Resume { point, is_preview }, Some(text)) => {
+                self.resume(point, &text, is_preview);
+            }
+            (Purpose::Resume { is_preview: true, .. }, None) => {}
+            (Purpose::Open { .. } | Purpose::Compare | Purpose::Resume { .. }, None) => {
+                self.state.notice = Some(Notice::NoLesson(id));
+            }
         }
+        true
     }
-}
-
-/// Fetches a lesson and opens it. On failure the current run stays open.
-pub(super) fn fetch_lesson(
-    request: &LatestRequest,
-    on: &Callback<Msg>,
-    id: Rc<str>,
-    at: Option<Start>,
-    with: Option<With>,
-) {
-    fetch(request, on, id, move |id, text| match text {
-        Some(text) => Msg::Opened { id, text, at, with },
-        None => Msg::Notice(Notice::NoLesson(id)),
-    });
-}
-
-/// Fetches the lesson that `text` is an edit of, then opens `text`.
-pub(super) fn fetch_edited_lesson(
-    request: &LatestRequest,
-    on: &Callback<Msg>,
-    id: Rc<str>,
-    text: Rc<str>,
-    (at, with): (Option<Start>, Option<With>),
-) {
-    fetch(request, on, id, move |id, lesson| {
-        let lesson = lesson.map(|lesson| (id, lesson));
-        Msg::Changed { lesson, text, at, with }
-    });
-}
-
-/// Fetches a lesson and compares the current run with it.
-pub(super) fn fetch_comparison(request: &LatestRequest, on: &Callback<Msg>, id: Rc<str>) {
-    fetch(request, on, id, |id, text| match text {
-        Some(text) => Msg::Beside(Against::Lesson(id), text),
-        None => Msg::Notice(Notice::NoLesson(id)),
-    });
-}
-
-/// Fetches a lesson and emits `message`, unless a newer request has superseded this one.
-fn fetch(
-    request: &LatestRequest,
-    on: &Callback<Msg>,
-    id: Rc<str>,
-    message: impl FnOnce(Rc<str>, Option<Rc<str>>) -> Msg + 'static,
-) {
-    let (still, on) = (request.ask(), on.clone());
-    yew::platform::spawn_local(async move {
-        let text = lesson_text(&id).await;
-        if still() {
-            on.emit(message(id, text.map(Rc::from)));
-        }
-    });
-}
-
-async fn lesson_text(id: &str) -> Option<String> {
-    if id == FIRST {
-        return Some(FIRST_TEXT.to_owned());
-    }
-    fetch_text(&format!("lessons/{id}.scn")).await
-}
-
-/// Downloads a file by its path relative to the page.
-pub(super) async fn fetch_text(path: &str) -> Option<String> {
-    let response = JsFuture::from(web_sys::window()?.fetch_with_str(path)).await.ok()?;
-    let response: web_sys::Response = response.dyn_into().ok()?;
-    if !response.ok() {
-        return None;
-    }
-    JsFuture::from(response.text().ok()?).await.ok()?.as_string()
 }

@@ -4,13 +4,14 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId};
+use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Differences, Side};
 use lockstep_view::diagram::DiagramView;
 
 use super::comparison::frame::ComparisonFrame;
+use super::host::Media;
 use super::msg::{Notice, Tab};
 use crate::i18n::Locale;
 use crate::lesson::answers::Answers;
@@ -19,14 +20,16 @@ use crate::player::{StepSize, StopAt};
 use crate::run::actions::{ActionMenu, LastAction};
 use crate::run::data::RunHandle;
 use crate::run::selected_violation::SelectedViolation;
-use crate::web::platform::media::is_narrow;
+
+/// With more queues, Charts has a lag map.
+pub(crate) const MAX_QUEUES: usize = 12;
 
 /// Snapshot of the application state, passed to components as `Rc<Frame>`.
 #[derive(Clone, Debug)]
 pub(crate) struct Frame {
     /// Incremented whenever any other field changes.
     pub revision: u64,
-    /// Virtual time of this snapshot. The running clock is painted; see [`crate::web::platform::paint`].
+    /// Virtual time of this snapshot. The running clock is painted.
     pub now_ms: Ms,
     /// Number of the last event.
     pub event: u32,
@@ -47,7 +50,7 @@ pub(crate) struct Frame {
     /// The selected entity, if it exists at the current time.
     pub selection: Option<Subject>,
     /// The selected violation, which the panel explains.
-    pub told: Option<Rc<SelectedViolation>>,
+    pub violation: Option<Rc<SelectedViolation>>,
     /// The hovered entity.
     pub hover: Option<Subject>,
     /// Entities highlighted because a related element is hovered or focused.
@@ -67,7 +70,7 @@ pub(crate) struct Frame {
     /// Index of the current lesson step; `None` before the first.
     pub step: Option<usize>,
     /// The user's answers and revealed hints.
-    pub given: Rc<Answers>,
+    pub answers: Rc<Answers>,
     /// Index of the unanswered question at which playback is paused.
     pub asked: Option<usize>,
     /// Time of the next unanswered question, in ms. Later lesson content stays hidden.
@@ -97,7 +100,7 @@ pub(crate) struct Frame {
     /// The error notice to display.
     pub notice: Option<Notice>,
     /// The open action menu.
-    pub hands: Option<ActionMenu>,
+    pub action_menu: Option<ActionMenu>,
     /// The last manual action, until its note is dismissed.
     pub done: Option<Rc<LastAction>>,
     /// The source including manual actions; `None` if there are none.
@@ -112,6 +115,9 @@ pub(crate) struct Frame {
     pub locale: Locale,
     /// Whether the effective theme is dark, by user setting or system preference.
     pub dark: bool,
+    /// The consumer group and the topic that the diagram was asked to show.
+    pub shown: (usize, Option<TopicId>),
+    pub matches: fn(Media) -> bool,
 }
 
 impl PartialEq for Frame {
@@ -135,7 +141,7 @@ impl Frame {
 
     /// Whether the panel is a drawer or a bottom sheet, which is visible only while open.
     pub(crate) fn has_drawer(&self) -> bool {
-        self.presenting || self.side.is_some() || is_narrow()
+        self.presenting || self.side.is_some() || (self.matches)(Media::Narrow)
     }
 
     /// Whether the workbench's panel is in sight.
@@ -185,8 +191,8 @@ impl Frame {
     }
 
     /// Whether the lesson text for `at_ms` is outdated, because this run has diverged by then.
-    pub(crate) fn told_before(&self, at_ms: Ms) -> bool {
-        self.by_hand_ms.is_some_and(|ms| at_ms >= ms) || self.scenario.told_before(at_ms)
+    pub(crate) fn is_outdated_at(&self, at_ms: Ms) -> bool {
+        self.by_hand_ms.is_some_and(|ms| at_ms >= ms) || self.scenario.is_outdated_at(at_ms)
     }
 
     /// Returns the two messages of the shown consumer group's last order violation, if it is

@@ -1,22 +1,37 @@
-//! Messages from views to [`crate::app::App`], which alone handles them, and their payload types.
+//! Messages from components to the app, by feature.
 
 use std::ops::Range;
 use std::rc::Rc;
 
-use lockstep_scenario::{StepView, Variant};
+use lockstep_scenario::StepView;
 use lockstep_sim::base::ids::{Ms, TopicId};
 use lockstep_sim::monitor::tracker::Breach;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 
+use super::address::Against;
+use super::settings::Theme;
 use crate::i18n::Locale;
 use crate::player::{StepSize, StopAt};
 use crate::run::actions::ActionMenu;
 
-/// A message to the root component.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Msg {
+    Playback(PlaybackMsg),
+    Quiz(QuizMsg),
+    /// For the only run, or the first of a comparison.
+    Run(RunMsg),
+    SecondRun(RunMsg),
+    Open(OpenMsg),
+    Compare(CompareMsg),
+    Panel(PanelMsg),
+    Setting(SettingMsg),
+}
+
+/// Moves the clock, or sets how it moves.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum PlaybackMsg {
     /// Starts playback.
     Play,
     /// Pauses playback.
@@ -33,22 +48,12 @@ pub(crate) enum Msg {
     SeekTime(Ms),
     /// Like [`Self::SeekTime`], during a drag; may be sent in every frame.
     Scrub(Ms),
-    /// Pauses and seeks to an event.
-    SeekEvent(u32),
     /// Seeks to a lesson step, by 0-based index.
     SeekStep(usize),
     /// Toggles a bookmark at the current time.
     Bookmark,
     /// Pauses and seeks to the next (`true`) or previous bookmark.
     SeekBookmark(bool),
-    /// Answers a question: question index and option index, both 0-based.
-    Answer(usize, usize),
-    /// Clears the answer to a question (0-based) and seeks to it.
-    AskAgain(usize),
-    /// Seeks to the time at which a question's answer is decided and explains it.
-    SeeWhy(usize),
-    /// Reveals the next hint for a goal (0-based).
-    MoreHints(usize),
     /// Lets playback run to the end of a period, pause there, and then repeat it.
     SetExcerpt(Range<Ms>),
     /// Sets the playback speed, in virtual ms per real ms.
@@ -57,163 +62,148 @@ pub(crate) enum Msg {
     SetStep(StepSize),
     /// Sets the auto-pause condition.
     SetStop(StopAt),
+}
+
+/// Concerns a lesson's questions and hints.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum QuizMsg {
+    /// Clears the answer to a question (0-based) and seeks to it.
+    AskAgain(usize),
+    /// Seeks to the time at which a question's answer is decided and explains it.
+    SeeWhy(usize),
+    /// Reveals the next hint for a goal (0-based).
+    MoreHints(usize),
+}
+
+/// Addresses one run.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum RunMsg {
     /// Sets or clears the selection.
     Select(Option<Subject>),
-    /// Seeks to a violation and shows its report.
-    Tell(Breach),
     /// Sets or clears the hovered entity.
     Hover(Option<Subject>),
     /// Highlights entities and treats the first as hovered. An empty list clears both.
     Light(Rc<[Subject]>),
-    /// Opens a scenario of the catalogue by its id.
-    OpenScenario(Rc<str>),
-    /// Runs a scenario source. If it is invalid, the current run stays open.
-    RunText(Rc<str>),
-    /// Runs the starter scenario and opens it in the editor.
-    New,
-    /// A lesson's source has been fetched.
-    Opened {
-        /// The lesson id.
-        id: Rc<str>,
-        /// The lesson source.
-        text: Rc<str>,
-        /// Start position; `None` plays from the beginning.
-        at: Option<Start>,
-        /// The comparison to open, if any.
-        with: Option<With>,
-    },
-    /// The fetch of the original of a linked, edited lesson has finished.
-    Changed {
-        /// Id and source of the original; `None` if the fetch failed.
-        lesson: Option<(Rc<str>, Rc<str>)>,
-        /// The edited source.
-        text: Rc<str>,
-        /// Start position; `None` plays from the beginning.
-        at: Option<Start>,
-        /// The comparison to open, if any.
-        with: Option<With>,
-    },
-    /// Opens the scenario named in the URL.
-    Follow,
-    /// Playback has been paused long enough to write the time to the URL.
-    Stood,
-    /// The page is being unloaded (`pagehide`).
-    Leave,
-    /// Copies a link to this scenario at the current time.
-    Share,
-    /// Shows an error notice.
-    Notice(Notice),
-    /// Dismisses the notice.
-    Dismiss,
-    /// Runs the previous source.
-    RestorePrevious,
-    /// Injects commands at the current time (a manual action).
-    Do(Rc<[Command]>),
-    /// Undoes the last manual action.
-    TakeBack,
-    /// Opens or closes the action menu.
-    Hands(Option<ActionMenu>),
-    /// Dismisses the note about the last manual action.
-    Forget,
-    /// Shows or hides the diagram legend.
-    ToggleLegend,
-    /// Zooms the timeline to an entity's time span.
-    Zoom(Subject),
-    /// Restores the timeline range from before the zoom.
-    Unzoom,
-    /// Starts a comparison.
-    Compare(Against),
-    /// The source of the comparison target has been fetched.
-    Beside(Against, Rc<str>),
-    /// Opens or closes the comparison menu.
-    ToggleCompare,
-    /// Ends the comparison.
-    EndCompare,
-    /// Chooses the visible run when the window fits only one.
-    ShowRun(Side),
-    /// Addresses the wrapped message to the second run.
-    InSecond(Box<Msg>),
-    /// Changes the language.
-    SetLocale(Locale),
-    /// Changes the theme.
-    SetTheme(Theme),
-    /// Opens a tab of the panel.
-    OpenTab(Tab),
-    /// Opens or closes the panel, in layouts where it is a drawer or a bottom sheet.
-    SetPanel(bool),
-    /// Cycles the bottom sheet's height: collapsed, half, full.
-    NextStop,
-    /// Opens or closes the scenario picker.
-    TogglePicker,
-    /// Turns presentation mode on or off.
-    Present(bool),
-    /// Opens or closes the keyboard help.
-    ToggleHelp,
     /// Shows the consumer group with this index on the diagram.
     ChooseGroup(usize),
     /// Shows this topic's queues instead of those of the group's topic.
     ChooseTopic(TopicId),
     /// The diagram changed its size, in CSS pixels.
     Resized(u32, u32),
-    /// An animation frame, at this real time in ms.
-    Tick(f64),
+    /// Pauses and seeks to an event.
+    SeekEvent(u32),
+    /// Seeks to a violation and shows its report.
+    Explain(Breach),
+    /// Injects commands at the current time (a manual action).
+    Do(Rc<[Command]>),
+    /// Undoes the last manual action.
+    Undo,
+    /// Opens or closes the action menu.
+    ShowActions(Option<ActionMenu>),
+    /// Zooms the timeline to an entity's time span.
+    Zoom(Subject),
+    /// Runs a scenario source. If it is invalid, the current run stays open.
+    RunText(Rc<str>),
+}
+
+/// Opens another scenario.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum OpenMsg {
+    /// Opens a scenario of the catalogue by its id.
+    Lesson(Rc<str>),
+    /// Runs the starter scenario and opens it in the editor.
+    New,
+    /// Runs the previous source.
+    RestorePrevious,
+}
+
+/// Starts, ends or turns a comparison.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum CompareMsg {
+    /// Starts a comparison.
+    Start(Against),
+    /// Ends the comparison.
+    End,
+    /// Chooses the visible run when the window fits only one.
+    ShowRun(Side),
+}
+
+/// Changes the panel, a menu or a notice.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum PanelMsg {
+    /// Opens a tab of the panel.
+    OpenTab(Tab),
+    /// Opens or closes the panel, in layouts where it is a drawer or a bottom sheet.
+    SetPanel(bool),
+    /// Cycles the bottom sheet's height: collapsed, half, full.
+    CycleSheet,
+    /// Opens or closes the scenario picker.
+    TogglePicker,
+    /// Opens or closes the keyboard help.
+    ToggleHelp,
+    /// Opens or closes the comparison menu.
+    ToggleCompare,
+    /// Shows an error notice.
+    Notice(Notice),
+    /// Dismisses the notice.
+    DismissNotice,
+    /// Dismisses the note about the last manual action.
+    DismissAction,
+    /// Restores the timeline range from before the zoom.
+    Unzoom,
+    /// Copies a link to this scenario at the current time.
+    Share,
+    /// Turns presentation mode on or off.
+    Present(bool),
+    /// Cancels the work that the progress indicator shows.
+    CancelTask,
+}
+
+/// Changes a setting of the page.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum SettingMsg {
+    /// Changes the language.
+    SetLocale(Locale),
+    /// Changes the theme.
+    SetTheme(Theme),
+    /// Shows or hides the diagram legend.
+    ToggleLegend,
 }
 
 impl Msg {
-    /// Returns the message itself, whichever run it is addressed to.
-    pub(crate) fn inner(&self) -> &Self {
-        match self {
-            Self::InSecond(msg) => msg,
-            msg => msg,
+    pub(crate) fn to_run(side: Side, msg: RunMsg) -> Self {
+        match side {
+            Side::First => Self::Run(msg),
+            Side::Second => Self::SecondRun(msg),
         }
+    }
+
+    /// Readdresses a message of the second run's components.
+    pub(crate) fn for_second_run(self) -> Self {
+        if let Self::Run(msg) = self { Self::SecondRun(msg) } else { self }
+    }
+
+    /// Returns the message to a run, whichever that is.
+    pub(crate) fn run(&self) -> Option<&RunMsg> {
+        if let Self::Run(msg) | Self::SecondRun(msg) = self { Some(msg) } else { None }
+    }
+
+    pub(super) fn into_run(self) -> Option<(Side, RunMsg)> {
+        let side = if matches!(self, Self::SecondRun(_)) { Side::Second } else { Side::First };
+        if let Self::Run(msg) | Self::SecondRun(msg) = self { Some((side, msg)) } else { None }
     }
 
     /// Whether this only steps or seeks, so that the rest of the page may render after the diagram.
     pub(crate) fn walks(&self) -> bool {
+        use PlaybackMsg::{NextDue, Scrub, SeekBookmark, SeekTime, StepBack, StepForward};
         matches!(
             self,
-            Self::StepForward(_)
-                | Self::StepBack(_)
-                | Self::NextDue
-                | Self::SeekTime(_)
-                | Self::Scrub(_)
-                | Self::SeekEvent(_)
-                | Self::SeekBookmark(_)
+            Self::Playback(
+                StepForward(_) | StepBack(_) | NextDue | SeekTime(_) | Scrub(_) | SeekBookmark(_)
+            ) | Self::Run(RunMsg::SeekEvent(_))
+                | Self::SecondRun(RunMsg::SeekEvent(_))
         )
     }
-}
-
-/// The target of a comparison.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Against {
-    /// A lesson, by its id.
-    Lesson(Rc<str>),
-    /// The same scenario with one setting changed.
-    Variant(Variant),
-    /// Another scenario source.
-    Text(Rc<str>),
-    /// The previous source, which becomes the first run; the current one becomes the second.
-    Before,
-}
-
-/// The comparison that a link requests.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum With {
-    /// A valid target.
-    Run(Against),
-    /// A target that cannot be parsed.
-    Damaged,
-}
-
-/// The position at which a scenario opens.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Start {
-    /// A time, in ms.
-    Instant(Ms),
-    /// The time of an earlier visit, whose answers and selection are restored too.
-    Stood(Ms),
-    /// A step, by 0-based index.
-    LessonStep(usize),
 }
 
 /// An error shown to the user.
@@ -257,18 +247,6 @@ pub(crate) enum Tab {
     Scenario,
 }
 
-/// A colour theme.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
-pub(crate) enum Theme {
-    /// Follows the system preference.
-    #[default]
-    System,
-    /// Light.
-    Light,
-    /// Dark.
-    Dark,
-}
-
 impl Tab {
     /// All tabs.
     const ALL: [Self; 6] =
@@ -303,26 +281,6 @@ impl Tab {
             // Stored links have these names for parts of the Charts tab.
             "order" | "routing" => Some(Self::Charts),
             word => Self::ALL.into_iter().find(|tab| tab.word() == word),
-        }
-    }
-}
-
-impl Theme {
-    /// The value of `data-theme`, and of the stored setting.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::System => "system",
-            Self::Light => "light",
-            Self::Dark => "dark",
-        }
-    }
-
-    /// Parses a stored setting, falling back to [`Self::System`].
-    pub(crate) fn of_name(name: &str) -> Self {
-        match name {
-            "light" => Self::Light,
-            "dark" => Self::Dark,
-            _ => Self::System,
         }
     }
 }

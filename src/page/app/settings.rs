@@ -1,70 +1,81 @@
-//! User settings persisted in local storage, with browser preferences as defaults.
+//! The theme, the language and the legend, with the browser's preferences as defaults.
 
-use web_sys::window;
-
-use super::msg::Theme;
+use super::App;
+use super::effect::Effect;
+use super::host::{Host, Media};
+use super::msg::SettingMsg;
+use crate::base::preferences::{read, write};
 use crate::i18n::Locale;
-use crate::web::platform::embed::option;
-use crate::web::platform::media::prefers;
-use crate::web::platform::storage::{read, write};
 
 const THEME: &str = "lockstep.theme";
 const LOCALE: &str = "lockstep.locale";
 const LEGEND: &str = "lockstep.legend";
 
-/// Theme, language and legend settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Settings {
-    /// Chosen theme.
     pub theme: Theme,
-    /// Chosen language, or the browser's.
     pub locale: Locale,
     /// Whether the legend of the diagram is shown.
     pub legend: bool,
 }
 
-impl Settings {
-    /// Loads the settings, using defaults for those that are not stored.
-    pub(crate) fn load() -> Self {
-        let setting = |key, parameter| option(parameter).or_else(|| read(key));
-        let theme = setting(THEME, "theme").map_or(Theme::System, |name| Theme::of_name(&name));
-        let tag = setting(LOCALE, "lang")
-            .or_else(|| window()?.navigator().language())
-            .unwrap_or_default();
-        let legend = read(LEGEND).as_deref() != Some("off");
-        Self { theme, locale: Locale::of_tag(&tag), legend }
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
+pub(crate) enum Theme {
+    /// Follows the system preference.
+    #[default]
+    System,
+    Light,
+    Dark,
+}
+
+impl Theme {
+    /// The value of `data-theme`, and of the stored setting.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::System => "system",
+            Self::Light => "light",
+            Self::Dark => "dark",
+        }
     }
 
-    /// Applies the settings to the root element and, if `remember` is set, persists them. Returns
-    /// whether the effective theme is dark.
-    pub(crate) fn apply(self, remember: bool) -> bool {
-        if remember {
-            write(THEME, self.theme.name());
-            write(LOCALE, self.locale.tag());
-            write(LEGEND, if self.legend { "on" } else { "off" });
-        }
-        if let Some(root) = window().and_then(|window| window.document()?.document_element()) {
-            // Fails only for an invalid attribute name.
-            let _ = root.set_attribute("lang", self.locale.tag());
-            let _ = root.toggle_attribute_with_force("data-no-legend", !self.legend);
-            let _ = match self.theme {
-                Theme::System => root.remove_attribute("data-theme"),
-                theme => root.set_attribute("data-theme", theme.name()),
-            };
-        }
+    fn of_name(name: &str) -> Self {
+        [Self::Light, Self::Dark].into_iter().find(|theme| theme.name() == name).unwrap_or_default()
+    }
+}
+
+impl Settings {
+    pub(super) fn load(host: &Host) -> Self {
+        let setting = |key, name| host.option(name).map(str::to_owned).or_else(|| read(key));
+        let theme = setting(THEME, "theme").map_or(Theme::System, |name| Theme::of_name(&name));
+        let locale = Locale::of_tag(setting(LOCALE, "lang").as_deref().unwrap_or(&host.language));
+        Self { theme, locale, legend: read(LEGEND).as_deref() != Some("off") }
+    }
+
+    pub(super) fn for_paper(locale: Locale) -> Self {
+        Self { theme: Theme::Light, locale, legend: true }
+    }
+
+    pub(super) fn is_dark(self, host: &Host) -> bool {
         match self.theme {
             Theme::Light => false,
             Theme::Dark => true,
-            Theme::System => prefers("(prefers-color-scheme: dark)"),
+            Theme::System => (host.matches)(Media::Dark),
         }
     }
 }
 
-/// Toggles presentation mode in the style sheet. The attribute is on the root element, because all
-/// sizes are relative to it.
-pub(crate) fn present(on: bool) {
-    if let Some(root) = window().and_then(|window| window.document()?.document_element()) {
-        // Fails only for an invalid attribute name.
-        let _ = root.toggle_attribute_with_force("data-present", on);
+impl App {
+    pub(super) fn change_setting(&mut self, msg: SettingMsg) {
+        let settings = &mut self.settings;
+        match msg {
+            SettingMsg::SetLocale(locale) => settings.locale = locale,
+            SettingMsg::SetTheme(theme) => settings.theme = theme,
+            SettingMsg::ToggleLegend => settings.legend = !settings.legend,
+        }
+
+        write(THEME, settings.theme.name());
+        write(LOCALE, settings.locale.tag());
+        write(LEGEND, if settings.legend { "on" } else { "off" });
+        self.effects.push(Effect::Apply(*settings));
     }
 }

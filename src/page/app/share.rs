@@ -1,80 +1,110 @@
-//! Share: copies the link to the current run and shows the result with the embed code.
+//! Share: the link to the current run, and the code that embeds it.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
-use yew::prelude::*;
-
-use super::{Root, results};
-use crate::app::msg::Msg;
+use super::App;
+use super::address::{Address, LinkedTab, LinkedView, RunLink};
+use super::effect::Effect;
+use super::msg::Tab;
+use super::screen::View;
 use crate::base::storage::title_of;
 use crate::i18n::Locale;
 use crate::i18n::panel::new_scenario;
-use crate::web::platform::clipboard::copy_then;
-use crate::web::platform::embed::page_url;
-use crate::web::widgets::lazy::{Part, lazy};
-use crate::web::widgets::share::Shared;
 
-/// State of sharing.
-#[derive(Default)]
-pub(super) struct Sharing {
-    /// A result that the clipboard has reported and the app has not handled yet.
-    arrived: Rc<Cell<Option<Shared>>>,
-    shown: Option<Rc<Shared>>,
-    /// Number of results so far. It is the card's key, so that each result opens a new card.
-    count: u32,
+/// The result of one click on Share.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Shared {
+    /// It counts the clicks, so that each result opens a new card.
+    pub number: u32,
+    pub link: Rc<str>,
+    pub embed_code: Rc<str>,
+    /// The link with the scenario's speaker notes and comments, if it has any.
+    pub teachers_link: Option<Rc<str>>,
+    /// The title, if the user may change it.
+    pub title: Option<Rc<str>>,
+    /// Whether the link is in the clipboard.
+    pub is_copied: bool,
+    /// Another screen mounts the card again, and must not reopen it.
+    pub was_shown: Cell<bool>,
 }
 
-impl Root {
-    /// Handles [`Msg::Share`], which arrives twice: for the click, and when the clipboard has
-    /// responded.
+#[derive(Default)]
+pub(super) struct Sharing {
+    /// The result, until the clipboard has responded.
+    copying: Option<Shared>,
+    shown: Option<Rc<Shared>>,
+}
+
+impl Sharing {
+    pub(super) fn show(&mut self, is_copied: bool) {
+        if let Some(shared) = self.copying.take() {
+            self.shown = Some(Rc::new(Shared { is_copied, ..shared }));
+        }
+    }
+}
+
+impl App {
+    pub(crate) fn shared(&self) -> Option<&Rc<Shared>> {
+        self.sharing.shown.as_ref()
+    }
+
     pub(super) fn share(&mut self) {
-        let sharing = &mut self.state.sharing;
-        if let Some(shared) = sharing.arrived.take() {
-            sharing.shown = Some(Rc::new(shared));
-            sharing.count += 1;
-            return;
+        let whole = RunLink { view: self.shared_view(), ..self.link(Some(self.play.now())) };
+        let public = whole.clone().without_notes();
+        let url = |link: &RunLink| -> Rc<str> {
+            format!("{}#{}", self.host.url, Address::Run(link.clone()).print()).into()
+        };
+
+        let shared = Shared {
+            number: self.shared().map_or(0, |last| last.number + 1),
+            link: url(&public),
+            teachers_link: (whole != public).then(|| url(&whole)),
+            embed_code: self.embed_code(public).into(),
+            title: self.own_title(),
+            is_copied: false,
+            was_shown: Cell::new(false),
+        };
+        self.effects.push(Effect::Copy(Rc::clone(&shared.link)));
+        self.sharing.copying = Some(shared);
+    }
+
+    /// Returns all that the user is looking at.
+    fn shared_view(&self) -> LinkedView {
+        let shows_results = self.screen.shows_results();
+        let tab = match self.state.tab {
+            _ if !self.shows_workbench() || shows_results => None,
+            Tab::Lesson => None,
+            Tab::Scenario if self.setup.shows_setup => Some(LinkedTab::Setup),
+            Tab::Log if self.setup.shows_requests => Some(LinkedTab::Requests),
+            tab => Some(LinkedTab::Tab(tab)),
+        };
+
+        let own = self.view();
+        LinkedView {
+            view: shows_results.then_some(View::Results).or(own.view),
+            tab,
+            selection: self.run_view.selection,
+            group: Some(self.run_view.group).filter(|index| *index > 0),
+            ..own
         }
-        let (arrived, on) = (Rc::clone(&sharing.arrived), self.on.clone());
-        let Some(mut link) = self.link(Some(self.play.now())).address() else { return };
-        link.push_str(&self.view_parameters());
-        let embed_code = self.embed_code(&link).into();
-        if self.state.shows_results {
-            link.extend(["&", results::LINK_PARAMETER]);
-        }
-        link.push_str(&self.panel_parameters());
-        let (link, title) = (AttrValue::from(link), self.own_title());
-        copy_then(&link.clone(), move |is_copied| {
-            arrived.set(Some(Shared {
-                link,
-                embed_code,
-                title,
-                is_copied,
-                was_shown: Cell::new(false),
-            }));
-            on.emit(Msg::Share);
-        });
     }
 
     /// Returns the title of the user's own scenario, which is empty if it is the starter's.
-    fn own_title(&self) -> Option<AttrValue> {
+    fn own_title(&self) -> Option<Rc<str>> {
         let scenario = self.play.scenario();
         let is_starter = scenario.title(Locale::En) == title_of(new_scenario(Locale::En));
         let title = if is_starter { "" } else { scenario.title(self.settings.locale) };
-        (scenario.lesson_id().is_none() && !self.is_welcoming()).then(|| title.to_owned().into())
+        (scenario.lesson_id().is_none() && !self.is_welcoming()).then(|| title.into())
     }
 
-    /// Renders the card of the last result.
-    pub(super) fn share_view(&self) -> Html {
-        let sharing = &self.state.sharing;
-        let card = |shared| lazy(Part::Share { key: sharing.count, shared }, &self.frame, &self.on);
-        html! { <key="share">{ for sharing.shown.clone().map(card) }</> }
-    }
+    /// Returns the HTML of an iframe that shows a run in embed mode, in the current language.
+    fn embed_code(&self, link: RunLink) -> String {
+        let locale = self.settings.locale;
+        let view = LinkedView { is_playground: false, ..self.view() };
+        let fragment = Address::Run(RunLink { view, ..link }).print();
+        let src = format!("{}?embed&lang={}#{fragment}", self.host.page_url(), locale.tag());
 
-    /// Returns the HTML of an iframe that shows `link` in embed mode, in the current language.
-    fn embed_code(&self, link: &str) -> String {
-        let (locale, fragment) = (self.settings.locale, link.split_once('#').unwrap_or_default().1);
-        let src = format!("{}?embed&lang={}#{fragment}", page_url(), locale.tag());
         let title = match self.play.scenario().title(locale) {
             "" => "Lockstep".to_owned(),
             title => format!("Lockstep: {title}"),

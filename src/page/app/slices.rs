@@ -2,20 +2,15 @@
 //! the divergence search of an edited lesson. One of them gets a time slice per frame, in that
 //! order.
 
-use std::cell::Cell;
-use std::rc::Rc;
-
-use lockstep_view::compare::Side;
-use yew::prelude::*;
-
-use super::Root;
+use super::App;
+use super::effect::{Effect, Input};
 use crate::app::msg::Msg;
+use crate::app::msg::{PlaybackMsg, QuizMsg, RunMsg};
+use crate::base::progress::{Progress, Task};
 use crate::base::slice::{FIRST_SLICE_MS, SLICE_MS, Slice, Status};
 use crate::lesson::divergence::DivergenceSearch;
 use crate::player::SeekKind;
 use crate::player::StepSize;
-use crate::web::platform::real_time;
-use crate::web::widgets::progress::{Progress, Task, TaskProgress};
 
 /// Maximum number of messages that wait for a seek. A held key sends steps faster than a heavy run
 /// completes them.
@@ -41,57 +36,41 @@ pub(super) struct Slices {
     shown: Option<Progress>,
     /// Real time at which `shown` last changed.
     shown_at_ms: f64,
-    /// Set by the indicator's Cancel button.
-    is_cancelled: Rc<Cell<bool>>,
 }
 
-/// Addresses a message to a run.
-pub(super) fn addressed(side: Side, msg: Msg) -> Msg {
-    match side {
-        Side::First => msg,
-        Side::Second => Msg::InSecond(Box::new(msg)),
-    }
-}
-
-impl Root {
-    /// Handles a message other than an animation frame. Returns whether to render.
-    pub(super) fn dispatch(&mut self, msg: Msg) -> bool {
-        let before = self.play.seek_kind();
-        let is_cancelled = self.apply_cancel();
-        let render = self.admit(msg).is_some_and(|msg| self.act_with_history(msg));
-        self.play.catch_up();
-        // Cancelling moves the run even if the message itself changes nothing or has to wait.
-        render || is_cancelled || before != self.play.seek_kind()
-    }
-
+impl App {
     /// Decides what a message does to a pending seek. Returns the message unless it has to wait.
-    fn admit(&mut self, msg: Msg) -> Option<Msg> {
+    pub(super) fn admit(&mut self, msg: Msg) -> Option<Msg> {
         let Some(kind) = self.play.seek_kind() else { return Some(msg) };
-        match msg.inner() {
-            // These start from the present, so the seek has to stop first. Steps add up.
-            Msg::StepForward(StepSize::Event | StepSize::Decision)
-            | Msg::StepBack(StepSize::Event | StepSize::Decision)
-            | Msg::NextDue
-            | Msg::Do(_)
-            | Msg::TakeBack
-            | Msg::Hands(Some(_)) => {
-                if matches!(kind, SeekKind::Time | SeekKind::Event) {
-                    self.cancel_seek();
-                }
-                (!self.wait_for_seek(&msg)).then_some(msg)
+
+        // These start from the present, so the seek has to stop first. Steps add up.
+        let is_relative = matches!(
+            msg,
+            Msg::Playback(PlaybackMsg::StepForward(StepSize::Event | StepSize::Decision))
+                | Msg::Playback(PlaybackMsg::StepBack(StepSize::Event | StepSize::Decision))
+                | Msg::Playback(PlaybackMsg::NextDue)
+        ) || matches!(
+            msg.run(),
+            Some(RunMsg::Do(_) | RunMsg::Undo | RunMsg::ShowActions(Some(_)))
+        );
+        if is_relative {
+            if matches!(kind, SeekKind::Time | SeekKind::Event) {
+                self.cancel_seek();
             }
-            // These name a destination of their own.
-            inner => {
-                let is_jump = matches!(
-                    inner,
-                    Msg::SeekStep(_) | Msg::AskAgain(_) | Msg::SeeWhy(_) | Msg::Tell(_)
-                );
-                if is_jump || inner.walks() {
-                    self.slices.waiting.clear();
-                }
-                Some(msg)
-            }
+            return (!self.wait_for_seek(&msg)).then_some(msg);
         }
+
+        // These name a destination of their own.
+        let is_jump = matches!(
+            msg,
+            Msg::Playback(PlaybackMsg::SeekStep(_))
+                | Msg::Quiz(QuizMsg::AskAgain(_))
+                | Msg::Quiz(QuizMsg::SeeWhy(_))
+        ) || matches!(msg.run(), Some(RunMsg::Explain(_) | RunMsg::SeekEvent(_)));
+        if is_jump || msg.walks() {
+            self.slices.waiting.clear();
+        }
+        Some(msg)
     }
 
     /// If a seek is pending, sends `msg` on its arrival and returns true.
@@ -114,7 +93,6 @@ impl Root {
 
     /// Runs the slice of an animation frame. Returns whether the whole page has to be rendered.
     pub(super) fn run_slice(&mut self) -> bool {
-        let is_cancelled = self.apply_cancel();
         let has_changed = if self.play.is_seeking() {
             self.play.continue_seek();
             // Components look up a frame's ids in the present world, which must not be earlier.
@@ -123,9 +101,10 @@ impl Root {
             self.chunk.code.is_some_and(|code| (code.compare)(self, SLICE_MS))
         };
         if !self.play.is_seeking() {
-            self.slices.waiting.drain(..).for_each(|msg| self.on.emit(msg));
+            let waiting = self.slices.waiting.drain(..);
+            self.effects.extend(waiting.map(|msg| Effect::Send(Input::View(msg))));
         }
-        has_changed || is_cancelled
+        has_changed
     }
 
     /// Updates the indicator and requests a frame if work remains. Returns whether the indicator
@@ -136,9 +115,9 @@ impl Root {
         let search = compared.or_else(|| self.slices.divergence.as_ref().map(|d| d.percent()));
         let search = search.filter(|_| self.chunk.code.is_some());
         if seek.is_some() || search.is_some() {
-            self.frames.request();
+            self.request_frame();
         }
-        let (slices, now_ms) = (&mut self.slices, real_time::now_ms());
+        let (slices, now_ms) = (&mut self.slices, (self.host.real_time)());
         slices.search_began_ms = search.map(|_| slices.search_began_ms.unwrap_or(now_ms));
         let is_long = slices.search_began_ms.is_some_and(|began| now_ms - began >= QUIET_SEARCH_MS);
         let search = search.filter(|_| is_long);
@@ -152,27 +131,18 @@ impl Root {
         true
     }
 
-    /// Renders the progress indicator.
-    pub(super) fn progress_view(&self) -> Html {
-        let (is_cancelled, frames) = (Rc::clone(&self.slices.is_cancelled), self.frames.clone());
-        let oncancel = Callback::from(move |()| {
-            is_cancelled.set(true);
-            frames.request();
-        });
-        let (progress, locale) = (self.slices.shown, self.settings.locale);
-        html! { <TaskProgress key="progress" {progress} {locale} {oncancel} floats=true /> }
+    pub(crate) fn progress(&self) -> Option<Progress> {
+        self.slices.shown
     }
 
-    /// Cancels the work that the indicator shows if the user has asked to. Returns whether so.
-    fn apply_cancel(&mut self) -> bool {
-        let is_cancelled = self.slices.is_cancelled.take();
-        let Some(shown) = self.slices.shown.filter(|_| is_cancelled) else { return false };
-        match shown.task {
-            Task::Seek => self.cancel_seek(),
-            _ if self.comparison.as_ref().is_some_and(|c| c.looks()) => self.end_compare(),
-            _ => self.slices.divergence = None,
+    /// Cancels the work that the indicator shows.
+    pub(super) fn cancel_task(&mut self) {
+        match self.slices.shown.map(|shown| shown.task) {
+            None => {}
+            Some(Task::Seek) => self.cancel_seek(),
+            Some(_) if self.comparison.as_ref().is_some_and(|c| c.looks()) => self.end_compare(),
+            Some(_) => self.slices.divergence = None,
         }
-        true
     }
 
     fn cancel_seek(&mut self) {
@@ -184,7 +154,7 @@ impl Root {
     /// whether that has finished in this slice.
     pub(super) fn compare_in_slice(&mut self, budget_ms: f64) -> bool {
         if let Some(comparison) = &mut self.comparison {
-            let has_finished = comparison.look_ahead(&self.play);
+            let has_finished = comparison.look_ahead(&self.play, self.host.real_time);
             if has_finished || comparison.looks() {
                 if has_finished {
                     self.seek_to_divergence();
@@ -192,7 +162,7 @@ impl Root {
                 return has_finished;
             }
         }
-        let slice = Slice::new(real_time::now_ms, budget_ms);
+        let slice = Slice::new(self.host.real_time, budget_ms);
         let search = &mut self.slices.divergence;
         let finished = search.take_if(|search| slice.run(|| search.advance()) == Status::Done);
         if let Some(search) = &finished {

@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
-use super::Root;
+use super::App;
+use super::host::Media;
 use crate::app::msg::Tab;
 use crate::lesson::focus;
 use crate::lesson::follower::{Follower, Place};
-use crate::web::platform::media::{is_narrow, is_phone};
 
 /// The view that a step has opened.
 #[derive(Default)]
@@ -19,7 +19,7 @@ pub(super) struct StepViews {
     opened_drawer: bool,
 }
 
-impl Root {
+impl App {
     /// Applies the declared topic and view when the step or question changes. `is_new_step` is
     /// false if only the question has changed.
     pub(super) fn follow_declaration(&mut self, is_new_step: bool) {
@@ -32,7 +32,7 @@ impl Root {
         let topic = scenario
             .focus(place.1, place.2)
             .and_then(|declared| focus::topic(declared, self.play.data().session.world()));
-        self.state.topic = topic.or(self.state.topic);
+        self.run_view.topic = topic.or(self.run_view.topic);
         if has_moved {
             self.close_step_view();
             self.open_step_view();
@@ -49,11 +49,11 @@ impl Root {
 
         let scenario = self.play.scenario();
         let session = &self.play.data().session;
-        let group = Follower::default().follow(place, scenario, session, self.state.group);
+        let group = Follower::default().follow(place, scenario, session, self.run_view.group);
         let declared = scenario.focus(Some(step), None);
 
-        self.state.group = group.unwrap_or(self.state.group);
-        self.state.topic = declared.and_then(|declared| focus::topic(declared, session.world()));
+        self.run_view.group = group.unwrap_or(self.run_view.group);
+        self.run_view.topic = declared.and_then(|declared| focus::topic(declared, session.world()));
     }
 
     /// Keeps the panel as it is at the current position, as after a reload or while scrubbing.
@@ -87,7 +87,10 @@ impl Root {
         self.step_views.tab = Some(tab);
         self.state.tab = tab;
         // On a phone the panel is a bottom sheet, which would take half of the diagram's height.
-        if !self.state.panel_open && (self.state.presenting || is_narrow()) && !is_phone() {
+        if !self.state.panel_open
+            && (self.screen.is_presenting() || (self.host.matches)(Media::Narrow))
+            && !(self.host.matches)(Media::Phone)
+        {
             (self.state.panel_open, self.step_views.opened_drawer) = (true, true);
         }
     }
@@ -96,7 +99,7 @@ impl Root {
     /// run, so a changed run or a comparison has none.
     fn declared_view(&self) -> Option<Tab> {
         let play = &self.play;
-        let is_changed = play.edited().is_some() || play.scenario().told_before(play.until_ms());
+        let is_changed = play.edited().is_some() || play.scenario().is_outdated_at(play.until_ms());
         let has_panel = self.comparison.is_none() && self.wants_workbench();
         if is_changed || !has_panel || play.asked().is_some() {
             return None;

@@ -4,6 +4,9 @@ crate::i18n::catalogue! {
     /// Errors in track files, track links and progress files.
     FileText;
     plain {
+        damaged_list =
+            "This address is incomplete or mistyped. Scan the QR code again, or ask your teacher for the link.",
+            "这个地址不完整，或者输错了。请重新扫码，或向讲师索取链接。";
         nothing_to_translate = "A “zh” line must come directly after the “title”, “slide”, “text” or “note” line that it translates.", "“zh” 行必须紧跟在它所翻译的 “title”、“slide”、“text” 或 “note” 行之后。";
         misplaced_source = "Lines starting with “|” must follow a “scenario” line. Add that line, or add the missing “|” above.", "以 “|” 开头的行必须跟在 “scenario” 行之后。请添加该行，或补上前面缺少的 “|”。";
         empty_scenario = "Write “scenario” on its own line, followed by the scenario source with each line starting with “|”.", "请将 “scenario” 单独写在一行，其后是场景源码，每行以 “|” 开头。";
@@ -13,6 +16,12 @@ crate::i18n::catalogue! {
         not_imported = "Browser storage is full or blocked, so the imported progress lasts only until you leave this page.", "浏览器存储已满或被禁用，导入的进度仅保留到离开此页面为止。";
     }
     with {
+        missing_list(file: &str) =
+            "Could not load {file}. Check your connection, or ask your teacher to put that file beside this page. If you have the file, open it under Teach.",
+            "无法加载 {file}。请检查网络，或请讲师把这个文件上传到本页面所在的目录。如果你手上有这个文件，可以在“授课”里打开。";
+        unreadable_list(file: &str, why: &str) =
+            "{file} is damaged. Ask your teacher to save it again. {why}",
+            "{file} 已损坏，请讲师重新保存并上传。{why}";
         at_line(line: usize, what: &str) = "Line {line}: {what}", "第 {line} 行：{what}";
         in_file(name: &str, what: &str) = "Cannot open {name}. {what}", "无法打开 {name}。{what}";
         invalid_link(what: &str) = "Cannot open the track in this link. {what}", "无法打开链接中的学习路线。{what}";

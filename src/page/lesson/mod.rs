@@ -28,7 +28,6 @@ pub(crate) mod scenes;
 pub(crate) mod search;
 pub(crate) mod slider;
 pub(crate) mod slides;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod solved;
 pub(crate) mod stops;
 pub(crate) mod symptom;

@@ -76,6 +76,13 @@ mod tests {
     use super::*;
     use crate::base::storage::in_memory::{get, in_other_tab, set, set_full};
 
+    const LESSON: &str = "05-1-poison-message";
+    const OTHER_LESSON: &str = "05-2-max-reconsume";
+
+    fn answered(id: &str) -> String {
+        format!("lesson {id} started\nanswer 1 correct\n")
+    }
+
     fn answer(id: &str) {
         update_results(|results| results.answer(id, 1, true));
     }
@@ -115,7 +122,7 @@ mod tests {
         answer(LESSON);
         assert_eq!(get(Shared, RESULTS).as_deref(), Some("progress 9\n"));
         assert_eq!(unreadable_results().len(), 1);
-        delete(RESULTS, "progress 9\n");
+        storage::remove_if_unchanged(Shared, RESULTS, "progress 9\n");
         answer(OTHER_LESSON);
         let both = format!("progress 1\n{}{}", answered(LESSON), answered(OTHER_LESSON));
         assert_eq!(in_other_tab(results).print(), both);

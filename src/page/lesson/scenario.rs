@@ -215,7 +215,7 @@ impl Scenario {
     }
 
     /// Whether the lesson text for `at_ms` is outdated, because this run has diverged by then.
-    pub(crate) fn told_before(&self, at_ms: Ms) -> bool {
+    pub(crate) fn is_outdated_at(&self, at_ms: Ms) -> bool {
         self.divergence_ms().is_some_and(|parts_ms| at_ms >= parts_ms)
     }
 
@@ -334,7 +334,7 @@ mod tests {
         assert_eq!((&*changed.id, changed.lesson_id()), ("", Some(FIRST)));
         // The first failure is the same in both runs; a later attempt differs.
         let parts_ms = changed.divergence_ms().unwrap();
-        assert!(changed.told_before(parts_ms) && !changed.told_before(parts_ms - 1));
+        assert!(changed.is_outdated_at(parts_ms) && !changed.is_outdated_at(parts_ms - 1));
         assert!(parts_ms > 3_000, "{parts_ms}");
         // A second edit still belongs to the lesson, and the original source restores it.
         let again = searched(Scenario::of_own(&format!("{text}\n# more\n"), &changed).unwrap());
@@ -349,10 +349,10 @@ mod tests {
         let deferred = Scenario::of_own(&text, &lesson()).unwrap();
         let mut search = deferred.divergence_search().unwrap();
         assert_eq!(search.advance(), Status::Pending);
-        assert!(deferred.told_before(0));
+        assert!(deferred.is_outdated_at(0));
         while search.advance() == Status::Pending {}
         deferred.set_divergence_ms(search.divergence_ms());
-        assert!(!deferred.told_before(0));
+        assert!(!deferred.is_outdated_at(0));
     }
 
     #[test]
@@ -370,7 +370,7 @@ mod tests {
         let text = format!("{FIRST_TEXT}\n# a word\n");
         let changed = searched(Scenario::of_own(&text, &lesson()).unwrap());
         assert_eq!(changed.divergence_ms(), None);
-        assert!(!changed.told_before(0) && !changed.told_before(60_000));
+        assert!(!changed.is_outdated_at(0) && !changed.is_outdated_at(60_000));
     }
 
     #[test]

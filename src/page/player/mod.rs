@@ -54,7 +54,6 @@ pub(crate) use exercise::Exercise;
 pub(crate) use frame::Viewer;
 use pacing::{Pacing, Timing};
 pub(crate) use playground::Controller;
-#[cfg(target_arch = "wasm32")]
 pub(crate) use playground::Redraw;
 use screen::Screen;
 use seeking::PendingSeek;
@@ -106,14 +105,8 @@ pub(crate) struct Player {
 }
 
 impl Player {
-    /// Creates a paused player at the start of a scenario, with the browser's clock.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn new(scenario: Rc<Scenario>) -> Self {
-        Self::with_real_time(scenario, crate::web::platform::real_time::now_ms)
-    }
-
     /// Creates a paused player at the start of a scenario.
-    pub(crate) fn with_real_time(scenario: Rc<Scenario>, real_time: RealTime) -> Self {
+    pub(crate) fn new(scenario: Rc<Scenario>, real_time: RealTime) -> Self {
         let mut bookmarks = Bookmarks::default();
         bookmarks.open(&scenario.id);
 

@@ -77,7 +77,7 @@ impl Player {
 
         // Once an edited lesson diverges, its steps no longer apply.
         let has_exercise = !self.scenario.program.goals.is_empty() && self.second.is_none();
-        if has_exercise && self.scenario.told_before(end_ms) {
+        if has_exercise && self.scenario.is_outdated_at(end_ms) {
             (from, to, end_ms) = (Stop::Exercise, Stop::Exercise, self.until_ms());
         }
 

@@ -1,6 +1,6 @@
 //! Guided pacing, in which a lesson waits while each caption is read.
 
-/// The value of `Msg::SetSpeed` that selects guided pacing instead of a fixed speed.
+/// The value of `PlaybackMsg::SetSpeed` that selects guided pacing instead of a fixed speed.
 pub(crate) const GUIDED: f64 = 0.0;
 
 /// Reading time for a word (240 words a minute) and for a Chinese character.

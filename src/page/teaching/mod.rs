@@ -1,15 +1,12 @@
 //! Teaching: tracks, speaker notes, the presenter's timer, lesson drafts and the search.
 
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod challenge_number;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod clip;
 pub(crate) mod course;
 pub(crate) mod draft;
 #[cfg(all(any(test, fuzzing), not(target_arch = "wasm32")))]
 #[cfg_attr(not(fuzzing), allow(unreachable_pub, reason = "only the fuzzer imports it"))]
 pub mod fuzz;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod joined;
 pub(crate) mod notes;
 pub(crate) mod order_conditions;

@@ -1,6 +1,6 @@
 //! Splits the source of a lesson into statements that can be removed whole.
 
-use lockstep_scenario::{LineKind, normalize, parse};
+use lockstep_scenario::{LineKind, parse};
 
 /// A line with its continuation lines and its translation.
 pub(super) struct Paragraph {
@@ -32,13 +32,4 @@ pub(super) fn paragraphs(source: &str) -> Vec<Paragraph> {
         }
     }
     all
-}
-
-/// Returns a source without its speaker notes; `None` if it has none.
-pub(super) fn without_notes(source: &str) -> Option<String> {
-    let mut all = paragraphs(&normalize(source));
-    let count = all.len();
-    all.retain(|paragraph| !paragraph.keyword.eq_ignore_ascii_case("note"));
-
-    (all.len() < count).then(|| all.into_iter().map(|paragraph| paragraph.text).collect())
 }

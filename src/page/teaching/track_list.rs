@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::store;
 use super::track::{Track, UNLISTED, built_in};
+use crate::base::storage;
 use crate::lesson::format::FormatError;
 
 #[derive(Clone, Debug)]
@@ -99,7 +100,7 @@ impl TrackList {
             Action::Edit(is_editing) => self.is_editing = is_editing,
             Action::Delete => {
                 if let Some(Entry { key: Some(key), text, .. }) = self.entries.get(self.selected) {
-                    store::delete(key, text);
+                    storage::remove_if_unchanged(storage::Area::Shared, key, text);
                 }
                 self.is_editing = false;
             }

@@ -7,8 +7,8 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::{Document, Element};
 
-use crate::app::chunk::run_benchmarks;
 use crate::web::platform::animation_frame::Frames;
+use crate::web::root::chunk::run_benchmarks;
 
 /// Name of the `window` property that receives the report.
 const REPORT: &str = "__lockstepBench";

@@ -8,8 +8,8 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::MessageQueue;
 use lockstep_view::compare::{Comparison, Differences, Divergence, Side};
 
+use crate::app::address::Against;
 use crate::app::frame::Frame;
-use crate::app::msg::Against;
 
 /// The comparison, shared with components for reading.
 #[derive(Clone)]

@@ -1,47 +1,34 @@
 //! Side-by-side comparison: the second run's view state and the search for the first divergence.
 
 pub(crate) mod frame;
-#[cfg(target_arch = "wasm32")]
 mod update;
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use lockstep_scenario::Variant;
-use lockstep_sim::base::ids::{MessageQueue, Ms, TopicId};
+use lockstep_sim::base::ids::{MessageQueue, Ms};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Comparison, Differences, Side};
 
+use super::run_view::RunView;
+use crate::app::address::Against;
 use crate::app::comparison::frame::{ComparisonFrame, ComparisonOwner};
 use crate::app::frame::Frame;
-use crate::app::msg::{Against, Notice};
+use crate::app::msg::Notice;
 use crate::base::slice::{EVENTS_PER_UNIT, SLICE_MS, Slice, Status};
 use crate::lesson::divergence::comparison_percent;
 use crate::lesson::scenario::Scenario;
+use crate::player::RealTime;
 use crate::player::{Player, session};
-use crate::run::selected_violation::SelectedViolation;
-use crate::web::platform::real_time;
 
 /// View state of the second run and cached comparison results.
 pub(crate) struct ComparisonState {
     /// The comparison target.
     pub against: Against,
-    /// Selection in the second run.
-    pub selection: Option<Subject>,
-    /// Hovered entity in the second run.
-    pub hover: Option<Subject>,
-    /// The second run's violation that the panel explains.
-    pub told: Option<Rc<SelectedViolation>>,
-    /// Highlighted entities in the second run.
-    pub lit: Rc<[Subject]>,
-    /// Index of the consumer group on the second diagram.
-    pub group: usize,
-    /// Topic on the second diagram, if the user chose one.
-    pub topic: Option<TopicId>,
-    /// Size of the second diagram, in CSS pixels.
-    pub size: (u32, u32),
+    pub view: RunView,
     /// The run that the panel describes.
     pub focus: Side,
     /// The visible run when the window fits only one.
@@ -87,13 +74,7 @@ impl ComparisonState {
         let (compared, generations) = compared(play);
         Self {
             against,
-            selection: None,
-            hover: None,
-            told: None,
-            lit: Rc::default(),
-            group: 0,
-            topic: None,
-            size: (0, 0),
+            view: RunView::default(),
             focus: Side::First,
             shown: Side::First,
             is_newer: false,
@@ -111,14 +92,14 @@ impl ComparisonState {
 
     /// Advances the look-ahead by one time slice. Returns true if this call finished it. A
     /// command injected into either run restarts the look-ahead.
-    pub(crate) fn look_ahead(&mut self, play: &Player) -> bool {
+    pub(crate) fn look_ahead(&mut self, play: &Player, real_time: RealTime) -> bool {
         let now = generations(play);
         if self.generations != now {
             (self.compared, self.generations) = compared(play);
             (self.found, self.queues) = (None, None);
         }
         let mut compared = self.compared.write();
-        let slice = Slice::new(real_time::now_ms, SLICE_MS);
+        let slice = Slice::new(real_time, SLICE_MS);
         let found = !compared.done()
             && slice.run(|| Status::done_if(compared.advance(EVENTS_PER_UNIT))) == Status::Done;
         if found {
@@ -171,8 +152,6 @@ impl ComparisonState {
     /// Records a selection in one run and returns its counterpart in the other.
     pub(crate) fn select(&mut self, side: Side, subject: Option<Subject>) -> Option<Subject> {
         self.focus = subject.map_or(self.focus, |_| side);
-        // A selection replaces the violation shown in the panel.
-        self.told = None;
         subject.and_then(|subject| self.compared.read().counterpart(side, subject))
     }
 

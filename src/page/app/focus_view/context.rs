@@ -1,4 +1,4 @@
-//! The focus view's state and requests, which components reach through a Yew context.
+//! The focus view's state and requests.
 
 use std::rc::Rc;
 
@@ -6,8 +6,8 @@ use lockstep_scenario::Part;
 use lockstep_sim::base::ids::{Ms, Party};
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
-use yew::prelude::*;
 
+use crate::app::screen::View;
 use crate::lesson::action::Action;
 use crate::lesson::scenario::Scenario;
 use crate::lesson::scenes::{SceneId, Welcome};
@@ -18,35 +18,11 @@ use crate::run::opened::Opened;
 /// The positions on the timeline from one stop to the next.
 pub(crate) const TIMELINE_STEPS: f64 = 1_000.0;
 
-/// The two screens of the page.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Screen {
-    /// One diagram and one caption.
-    #[default]
-    Focus,
-    /// The same with a timeline and a panel.
-    Workbench,
-}
-
-impl Screen {
-    /// Returns the name used in storage and links.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::Focus => "focus",
-            Self::Workbench => "workbench",
-        }
-    }
-
-    pub(crate) fn of_name(name: &str) -> Option<Self> {
-        [Self::Focus, Self::Workbench].into_iter().find(|screen| screen.name() == name)
-    }
-}
-
 /// A request to the app.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Request {
     /// Switches the screen and remembers the choice.
-    Show(Screen),
+    Show(View),
     /// Plays to the next stop, or opens the next lesson after the last.
     Next,
     Back,
@@ -104,7 +80,7 @@ pub(crate) enum Request {
 /// The object of a card, with its run in a comparison. Unlike a selection, it can be a broker or a proxy.
 pub(crate) type Card = (ActionTarget, Option<Side>);
 
-/// The context value.
+/// What the components read.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct FocusView {
     /// Whether it has the timeline and the panel.
@@ -137,15 +113,9 @@ pub(crate) struct FocusView {
     /// The user's choice to open or fold the time charts.
     pub shows_charts: Option<bool>,
     pub shows_code: bool,
-    pub send: Callback<Request>,
 }
 
 impl FocusView {
-    /// Returns an event handler that sends `request`.
-    pub(crate) fn on<E: 'static>(&self, request: Request) -> Callback<E> {
-        self.send.reform(move |_| request)
-    }
-
     /// Returns the step or question that playback is heading for, if it is on its way.
     pub(crate) fn heading(&self) -> Option<Stop> {
         self.destination.or(self.next_stop()).filter(|next| self.is_moving && !next.is_closing())
@@ -175,10 +145,4 @@ impl FocusView {
     pub(crate) fn index(&self) -> Option<usize> {
         self.stops.iter().position(|(stop, _)| *stop == self.stop)
     }
-}
-
-/// Returns the focus view's context; outside the app, one that ignores requests.
-#[hook]
-pub(crate) fn use_focus_view() -> FocusView {
-    use_context::<FocusView>().unwrap_or_default()
 }

@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use crate::app::Root;
-use crate::app::link::Entry;
-use crate::app::msg::Start;
+use crate::app::App;
+use crate::app::address::Entry;
+use crate::app::address::Start;
+use crate::app::effect::FocusTarget;
 use crate::lesson::stops::Stop;
 use crate::lesson::verdict::{Choice, ExerciseState};
 use crate::player::Exercise;
-use crate::web::widgets::focus;
 
-impl Root {
+impl App {
     pub(in crate::app) fn solve(&mut self, is_solved: bool) {
         if is_solved {
             return self.choose(Choice::Solution);
@@ -51,8 +51,8 @@ impl Root {
         let Some(source) = self.exercise().and_then(Exercise::vary) else { return };
 
         self.play_attempt(&source);
-        if !self.state.presenting {
-            focus::when_drawn(".exercise-switch [aria-pressed=true], #exercise-slider");
+        if !self.screen.is_presenting() {
+            self.move_focus(FocusTarget::Exercise);
         }
     }
 
@@ -95,7 +95,7 @@ impl Root {
         }
 
         let Some(state) = state else {
-            self.frames.request();
+            self.request_frame();
             return false;
         };
         if state == *self.focus.verdict {

@@ -1,45 +1,29 @@
-//! The app's side of the focus view: its state, its requests and its page.
+//! The app's side of the focus view: its state and its requests.
 
 pub(crate) mod context;
 mod exercise;
 mod navigation;
-mod screen;
 
 use std::rc::Rc;
 
-use yew::prelude::*;
-
-use super::Root;
-use super::component::RootMsg;
-use crate::app::focus_view::context::{Card, FocusView, Request, Screen, TIMELINE_STEPS};
-use crate::app::frame::Frame;
+use super::App;
+use super::effect::{FocusTarget, Input};
+use crate::app::focus_view::context::{Card, FocusView, Request, TIMELINE_STEPS};
 use crate::app::playground::context as playground;
-use crate::app::playground::context::Playground;
-use crate::app::setup::context::Setup;
 use crate::app::teaching::context as teaching;
-use crate::app::teaching::context::Teaching;
-use crate::i18n::Locale;
 use crate::lesson::action::Action;
 use crate::lesson::catalogue::next_of;
 use crate::lesson::scenes::SceneId;
 use crate::lesson::stops::Stop;
+use crate::lesson::verdict::Choice;
 use crate::lesson::verdict::ExerciseState;
 use crate::player::{Exercise, Player};
 use crate::run::opened::Opened;
-use crate::web::platform::embed::is_embedded;
-use crate::web::platform::paint::Painter;
-use crate::web::screens::run_page::RunPage;
-use crate::web::widgets::token::Patterns;
 
-pub(super) use screen::{follow_course, is_playground_linked};
-
+#[derive(Default)]
 pub(super) struct FocusState {
     /// The context value, as of the last frame.
     pub shared: FocusView,
-    /// The screen outside presentation mode.
-    screen: Screen,
-    /// The screen in presentation mode.
-    slide_screen: Screen,
     /// The stop that the learner last moved to, and the run that it belongs to.
     visited: Option<(u32, Stop)>,
     /// The exercise of the last lesson that had one, and its state in the open run.
@@ -49,7 +33,7 @@ pub(super) struct FocusState {
     pub is_chosen: bool,
     pub opened: Opened,
     /// The open card, and the id of its scenario.
-    card: Option<(Card, Rc<str>)>,
+    pub card: Option<(Card, Rc<str>)>,
     pointed_choice: Option<usize>,
     /// The user's choice to open or fold the time charts, and the run that it belongs to.
     shows_charts: Option<(bool, u32)>,
@@ -58,34 +42,15 @@ pub(super) struct FocusState {
 }
 
 impl FocusState {
-    pub(crate) fn new(send: Callback<Request>) -> Self {
-        let (screen, slide_screen) = screen::initial();
-        let shared = FocusView { send, ..FocusView::default() };
-        Self {
-            shared,
-            screen,
-            slide_screen,
-            visited: None,
-            exercise: None,
-            verdict: Rc::default(),
-            is_chosen: false,
-            opened: Opened::ByStep,
-            card: None,
-            pointed_choice: None,
-            shows_charts: None,
-            code: None,
-        }
-    }
-
     /// Lets the time alone decide the stop, as after a seek.
     pub(crate) fn forget_visit(&mut self) {
         self.visited = None;
     }
 }
 
-impl Root {
+impl App {
     pub(super) fn handle_focus(&mut self, request: Request) {
-        let is_presenting = self.state.presenting;
+        let is_presenting = self.screen.is_presenting();
         match request {
             Request::Show(screen) => self.choose_screen(screen),
             Request::ShowScene(index) => self.show_scene(SceneId::new(index), Player::enter_scene),
@@ -94,10 +59,10 @@ impl Root {
             Request::HoldTour(is_held) => self.play.hold_tour(is_held),
             Request::Next if self.offers_variation() => self.handle_focus(Request::Vary),
             Request::Next if is_presenting => {
-                self.send_to_chunk(RootMsg::Teaching(teaching::Request::Next));
+                self.send_to_chunk(Input::Teaching(teaching::Request::Next));
             }
             Request::Back if is_presenting => {
-                self.send_to_chunk(RootMsg::Teaching(teaching::Request::Previous));
+                self.send_to_chunk(Input::Teaching(teaching::Request::Previous));
             }
             Request::Next => self.next_stop(),
             Request::Back => self.previous_stop(),
@@ -119,7 +84,9 @@ impl Root {
                 self.focus.code = None;
             }
             Request::ShowCard(card) => {
-                self.state.shows_results &= card.is_none();
+                if card.is_some() {
+                    self.screen.leave_results();
+                }
                 if self.shows_playground() || self.shows_workbench() {
                     self.pause_while(card.is_some());
                 }
@@ -130,13 +97,13 @@ impl Root {
             }
             Request::ShowCode(is_open) => {
                 if !is_open {
-                    crate::web::widgets::focus::first_seen(&[crate::web::screens::code::BUTTON]);
+                    self.move_focus(FocusTarget::CodeButton);
                 }
                 self.focus.code = is_open.then(|| self.play.scenario().program.title.en.clone());
             }
             Request::LeavePlayground => {
-                self.state.shows_results = false;
-                self.send_to_chunk(RootMsg::Playground(playground::Request::Leave));
+                self.screen.leave_results();
+                self.send_to_chunk(Input::Playground(playground::Request::Leave));
             }
             Request::Course => self.go_to_course(false),
             Request::Resume => self.fetch_suggested(false),
@@ -148,16 +115,35 @@ impl Root {
             | Request::WhatIf
             | Request::FixIt(_)
             | Request::Experiment => {
-                self.send_to_chunk(RootMsg::Focus(request));
+                self.send_to_chunk(Input::Focus(request));
             }
         }
+    }
+
+    /// Handles the requests that [`Self::handle_focus`] passes to the chunk.
+    pub(super) fn handle_late_focus(&mut self, request: Request) {
+        match request {
+            Request::Solve(is_solved) => self.solve(is_solved),
+            Request::TryOption(index) => self.choose(Choice::Option(index)),
+            Request::Slide(seconds) => self.slide(seconds),
+            Request::Vary => self.vary(),
+            Request::OpenPlayground => self.open_playground(),
+            Request::Experiment => self.open_experiment(),
+            Request::WhatIf => self.start_playground(),
+            Request::FixIt(finding) => self.ask_for_fixes(finding),
+            request => self.handle_focus(request),
+        }
+    }
+
+    pub(crate) fn focus_view(&self) -> &FocusView {
+        &self.focus.shared
     }
 
     /// Uncovers the diagram. The workbench keeps the selection for its panel.
     pub(super) fn close_card(&mut self) {
         self.focus.card = None;
         if !self.shows_workbench() {
-            self.state.selection = None;
+            self.run_view.selection = None;
         }
     }
 
@@ -217,7 +203,6 @@ impl Root {
                 .filter(|(_, run)| *run == self.play.run_number())
                 .map(|(is_open, _)| is_open),
             shows_code: self.focus.code.is_some(),
-            send: last.send.clone(),
         };
         self.play.set_opened(shared.opened.clone());
         self.play.set_workbench(shared.is_workbench);
@@ -236,30 +221,5 @@ impl Root {
 
         let has_new_verdict = (code.follow_exercise)(self);
         self.shows_sentence() && (code.follow_playground)(self) || has_new_verdict
-    }
-
-    /// Renders the page of the open run.
-    pub(super) fn run_page(&self, throttled: &Rc<Frame>, teaching: &Teaching) -> Html {
-        let slide = teaching.position.as_ref().map(|position| position.name());
-        let is_compared = throttled.pair.is_some() && self.shows_sentence() && !is_embedded();
-        let code = self.chunk.code.filter(|_| self.focus.shared.is_playground || is_compared);
-        let playground = code.and_then(|code| (code.playground_context)(self));
-
-        html! {
-            <ContextProvider<Locale> context={throttled.locale}>
-            <ContextProvider<Painter> context={self.painter.clone()}>
-            <ContextProvider<Setup> context={self.setup_context()}>
-                <Patterns />
-                <div key="focus" class="focus-shell" data-slide={slide} inert={teaching.handout.is_some()}>
-                    <ContextProvider<Option<Playground>> key="page" context={playground}>
-                        <RunPage frame={self.frame.clone()} throttled={throttled.clone()} on={self.on.clone()} on_second={self.on_second.clone()} />
-                    </ContextProvider<Option<Playground>>>
-                    { self.progress_view() }
-                    { self.share_view() }
-                </div>
-            </ContextProvider<Setup>>
-            </ContextProvider<Painter>>
-            </ContextProvider<Locale>>
-        }
     }
 }

@@ -4,22 +4,23 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
 
-use crate::app::Root;
-use crate::app::component::RootMsg;
-use crate::app::link::Entry;
-use crate::app::msg::{Msg, Start};
+use crate::app::App;
+use crate::app::address::Entry;
+use crate::app::address::Start;
+use crate::app::effect::Input;
+use crate::app::msg::Msg;
+use crate::app::msg::OpenMsg;
 use crate::app::teaching::context::{Dialog, Request};
 use crate::lesson::catalogue::{LessonPosition, next_of};
 use crate::lesson::resume::ResumePoint;
 use crate::lesson::stops::{Stop, locate, place, stops};
 use crate::lesson::verdict::Choice;
 use crate::player::Exercise;
-use crate::web::platform::embed::is_embedded;
 
 /// Virtual time shown before the point at which a solved run diverges from the lesson.
 const LEAD_IN_MS: Ms = 500;
 
-impl Root {
+impl App {
     pub(super) fn stops(&self) -> Vec<(Stop, Ms)> {
         stops(&self.play.scenario().program, self.play.asks_questions())
     }
@@ -30,7 +31,7 @@ impl Root {
 
     pub(in crate::app) fn visit(&mut self, stop: Stop) {
         self.focus.visited = Some((self.play.run_number(), stop));
-        self.state.selection = None;
+        self.run_view.selection = None;
     }
 
     /// Returns the step or the question that a passage leads to.
@@ -74,7 +75,7 @@ impl Root {
     /// Whether the run has diverged from the lesson, so that its steps no longer describe it.
     fn has_diverged(&self) -> bool {
         let (play, now_ms) = (&self.play, self.play.now());
-        play.scenario().told_before(now_ms)
+        play.scenario().is_outdated_at(now_ms)
             || play.edited().is_some_and(|written| written.from_ms <= now_ms)
     }
 
@@ -90,17 +91,18 @@ impl Root {
     /// Returns the stop of the session's position, which the picture may not have reached yet.
     pub(in crate::app) fn current_stop(&self) -> Stop {
         match self.visited() {
-            Some(Stop::Takeaway) if !self.state.presenting => Stop::Takeaway,
+            Some(Stop::Takeaway) if !self.screen.is_presenting() => Stop::Takeaway,
             _ if self.is_in_exercise() => Stop::Exercise,
             _ if self.has_diverged() => Stop::Outcome,
-            _ if self.state.presenting => self.position().kind().into(),
+            _ if self.screen.is_presenting() => self.position().kind().into(),
             visited => locate(&self.stops(), self.play.now(), self.play.answers(), visited),
         }
     }
 
     /// Whether the learner has a lesson to themselves, and rests at the time of this stop.
     pub(super) fn invites_at(&self, stop: Stop) -> bool {
-        let is_shared = self.state.presenting || self.comparison.is_some() || is_embedded();
+        let is_shared =
+            self.screen.is_presenting() || self.comparison.is_some() || self.host.is_embedded();
         let is_lesson = !self.shows_playground() && !self.is_welcoming();
         is_lesson && !is_shared && self.stops().contains(&(stop, self.play.now()))
     }
@@ -108,7 +110,8 @@ impl Root {
     /// Whether a stop is the step before the exercise, and shows its controls. Slides and the workbench
     /// have no room for them.
     pub(super) fn has_task(&self, stop: Stop) -> bool {
-        let has_room = !self.state.presenting && !self.shows_workbench() && !is_embedded();
+        let has_room =
+            !self.screen.is_presenting() && !self.shows_workbench() && !self.host.is_embedded();
         let all = self.stops();
         let mut pairs = all.array_windows();
         let is_last = pairs.any(|[(own, _), (next, _)]| (*own, *next) == (stop, Stop::Exercise));
@@ -147,13 +150,13 @@ impl Root {
             return self.next_in_track();
         }
         match self.play.scenario().lesson_id().and_then(next_of) {
-            Some(next) => drop(self.dispatch(Msg::OpenScenario(next.lesson.id.into()))),
+            Some(next) => drop(self.dispatch(Msg::Open(OpenMsg::Lesson(next.lesson.id.into())))),
             None => {
                 let is_core = LessonPosition::of_scenario(self.play.scenario())
                     .is_some_and(|place| place.is_core());
                 self.go_to_course(false);
                 if is_core {
-                    self.send_to_chunk(RootMsg::Teaching(Request::Show(Some(Dialog::Summary))));
+                    self.send_to_chunk(Input::Teaching(Request::Show(Some(Dialog::Summary))));
                 }
             }
         }
@@ -187,7 +190,7 @@ impl Root {
     /// Whether the learner works on their own edit of the lesson, which no step may discard.
     fn keeps_edits(&self) -> bool {
         let is_edited = self.play.scenario().changed.is_some() && self.open_attempt().is_none();
-        is_edited && self.shows_workbench() && !self.state.presenting
+        is_edited && self.shows_workbench() && !self.screen.is_presenting()
     }
 
     /// Goes to a stop without animation. Steps and questions belong to the unchanged lesson.
@@ -195,7 +198,7 @@ impl Root {
         if !stop.is_closing() && self.current_stop().is_closing() && !self.keeps_edits() {
             self.restore_lesson();
         }
-        if self.state.presenting {
+        if self.screen.is_presenting() {
             let slides = self.position().slides;
             let index = slides.iter().position(|slide| Stop::from(slide.kind) == stop);
             return self.show_slide(index.unwrap_or(slides.len() - 1), false);
@@ -217,7 +220,7 @@ impl Root {
 
     /// Returns to the exercise or the takeaway after a reload. The address holds only a time, which
     /// they share with the last step.
-    pub(super) fn restore_closing_stop(&mut self) {
+    pub(in crate::app) fn restore_closing_stop(&mut self) {
         let id = self.play.scenario().lesson_id();
         let point = ResumePoint::load().filter(|point| Some(point.place.lesson.id) == id);
         let is_there = |stop: &Stop| {
@@ -255,8 +258,9 @@ impl Root {
     }
 
     pub(super) fn answer(&mut self, ask: usize, option: usize) {
-        self.dispatch(Msg::Answer(ask, option));
-        if self.state.presenting {
+        self.record_answer(ask, option);
+        self.play.answers_mut().give(ask, option);
+        if self.screen.is_presenting() {
             self.show_slide(self.position().slide, true);
         } else {
             self.visit(Stop::Question(ask));

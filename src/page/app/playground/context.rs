@@ -1,11 +1,10 @@
-//! The playground's state and requests, which components reach through a Yew context.
+//! The playground's state and requests.
 
 use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::world::subject::Subject;
-use yew::prelude::*;
 
 use crate::lesson::stops::Stop;
 use crate::playground::{Control, Notice, Question, Report, Task, Why};
@@ -32,7 +31,7 @@ pub(crate) enum Request {
     DismissNotice,
 }
 
-/// The context value.
+/// What the components read.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Playground {
     pub report: Rc<Report>,
@@ -50,18 +49,4 @@ pub(crate) struct Playground {
     pub delay_level: u8,
     /// The index of the finding for which Results has asked for remedies.
     pub finding: Option<usize>,
-    pub send: Callback<Request>,
-}
-
-impl Playground {
-    /// Returns an event handler that sends `request`.
-    pub(crate) fn on<E: 'static>(&self, request: Request) -> Callback<E> {
-        self.send.reform(move |_| request.clone())
-    }
-}
-
-/// Returns the context, or `None` outside the playground.
-#[hook]
-pub(crate) fn use_playground() -> Option<Playground> {
-    use_context::<Option<Playground>>().flatten()
 }

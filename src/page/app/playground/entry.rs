@@ -4,40 +4,45 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
 
-use crate::app::Root;
-use crate::app::focus_view::context::Screen;
-use crate::app::link::{Entry, Link};
-use crate::app::msg::{Msg, Start};
+use crate::app::App;
+use crate::app::address::Start;
+use crate::app::address::{Address, Entry};
+use crate::app::fetch::Purpose;
+use crate::app::msg::Msg;
+use crate::app::msg::OpenMsg;
+use crate::app::screen::View;
 use crate::base::history::{History, Version};
+use crate::base::preferences::{read_for_tab, write_for_tab};
 use crate::base::storage::title_of;
 use crate::i18n::live::ChallengeText;
 use crate::lesson::answers::Answers;
 use crate::lesson::resume::ResumePoint;
 use crate::playground::{Challenge, NEW_SHOP, Origin, STARTER_READY_MS, SavedRun, Task};
 use crate::teaching::challenge_number;
-use crate::web::platform::storage::{read_for_tab, write_for_tab};
 
 /// Session storage key of a teacher's challenge without the user's actions, which the address mixes
 /// into its source.
 const OWN_CHALLENGE: &str = "lockstep.challenge";
 
-impl Root {
+impl App {
     /// Opens the playground with its own scenario, or with the challenge that the address names.
     pub(in crate::app) fn open_playground(&mut self) {
-        let entry = if Link::names_playground() { Entry::Same } else { Entry::New };
-        let linked = Link::challenge();
-        let mut parts = linked.iter().flat_map(|linked| linked.split(challenge_number::PARAMETER));
-        let name = parts.next();
-        let number_in_track = parts.next().and_then(|number| number.parse().ok());
-        let question = Link::question();
-        match name.and_then(|name| Challenge::built_in(name.parse().ok()?)) {
+        let (entry, name, number_in_track, question) = match self.address.clone() {
+            Address::Playground => (Entry::Same, None, None, None),
+            Address::Challenge { name, number_in_track } => {
+                (Entry::Same, Some(name), number_in_track, None)
+            }
+            Address::Question(id) => (Entry::Same, None, None, Some(id)),
+            _ => (Entry::New, None, None, None),
+        };
+        match name.as_ref().and_then(|name| Challenge::built_in(name.parse().ok()?)) {
             Some(challenge) => {
                 challenge_number::save(&challenge, number_in_track);
                 self.open_in_playground(&challenge.source, challenge.start_ms, None, entry);
             }
             None => {
                 self.open_in_playground(NEW_SHOP, STARTER_READY_MS, None, entry);
-                let error = name.map(|name| ChallengeText(self.settings.locale).unknown(name));
+                let error = name.map(|name| ChallengeText(self.settings.locale).unknown(&name));
                 self.control(|controller, _| controller.error = error);
                 match question {
                     Some(id) => self.ask_by_id(id),
@@ -55,7 +60,7 @@ impl Root {
     ) {
         challenge_number::save(challenge, number_in_track);
         let earlier = self.playground.as_mut().and_then(|playground| playground.origin.take());
-        let origin = self.state.presenting.then(|| earlier.unwrap_or_else(|| self.origin()));
+        let origin = self.screen.is_presenting().then(|| earlier.unwrap_or_else(|| self.origin()));
         self.open_in_playground(&challenge.source, challenge.start_ms, origin, Entry::New);
     }
 
@@ -83,9 +88,8 @@ impl Root {
         self.save_position();
         if self.run("", script, Some(Start::Instant(at_ms))) {
             self.close_playground();
-            self.state.shows_results = false;
             self.play.set_playground(true);
-            self.set_screen(Screen::Focus);
+            self.set_screen(View::Diagram);
             self.play.end_animation();
             self.begin_playground(Version { text: script.into(), at_ms: Some(at_ms) }, origin);
             self.update_url(entry, Some(at_ms));
@@ -145,7 +149,7 @@ impl Root {
         self.playground.take_if(|state| title_of(state.controller.script()) != title_of(&text));
         if self.playground.is_none() && !self.restore_playground() {
             let has_steps = !self.play.scenario().program.steps.is_empty() && !self.is_welcoming();
-            let has_origin = has_steps && !self.play.is_playground() || self.state.presenting;
+            let has_origin = has_steps && !self.play.is_playground() || self.screen.is_presenting();
             let origin = has_origin.then(|| self.origin());
             let script = self.script();
             let at_ms = match Challenge::read(&script) {
@@ -178,7 +182,7 @@ impl Root {
         let (text, scenario) = (self.play.text(), self.play.scenario());
         let has_same_title = |other: &str| title_of(other) == title_of(&text);
         if self.is_challenge() {
-            let is_revisit = Link::is_own_entry();
+            let is_revisit = self.is_own_entry();
             let own = read_for_tab(OWN_CHALLENGE).filter(|own| is_revisit && !own.is_empty());
             let own = own.filter(|own| Challenge::is_attempt_at(own, &text)).map(Rc::from);
             return Challenge::original_of(&text).map(Rc::from).or(own).unwrap_or(text);
@@ -196,7 +200,7 @@ impl Root {
     }
 
     fn origin(&self) -> Origin {
-        let position = self.state.presenting.then(|| self.position());
+        let position = self.screen.is_presenting().then(|| self.position());
         let is_unchanged = self.play.edited().is_none();
         Origin {
             version: self.play.version(),
@@ -223,8 +227,8 @@ impl Root {
         self.run(&origin.lesson_id, &text, at_ms.map(Start::Instant));
         self.play.end_animation();
         self.play.set_answers(Rc::new(Answers::parse(&origin.answers)));
-        if origin.slide.is_some() && !self.state.presenting {
-            self.dispatch(Msg::Present(true));
+        if origin.slide.is_some() && !self.screen.is_presenting() {
+            self.present(true);
         }
         self.visit(origin.stop);
         self.teaching.visited = origin.slide.map(|slide| (self.play.run_number(), slide));
@@ -237,10 +241,10 @@ impl Root {
         match ResumePoint::load().filter(|point| *point.place.lesson.id == *id) {
             Some(point) => {
                 // The playground's address would open the lesson in the playground again.
-                Link::show(&id);
-                self.fetch_point(point, false);
+                self.write_address(Entry::New, &Address::of_lesson(&id));
+                self.fetch_lesson(id, Purpose::Resume { point, is_preview: false });
             }
-            None => drop(self.dispatch(Msg::OpenScenario(id))),
+            None => drop(self.dispatch(Msg::Open(OpenMsg::Lesson(id)))),
         }
     }
 }

@@ -3,26 +3,26 @@
 
 pub(crate) mod context;
 mod entry;
-mod place;
 mod runs;
 
 use std::rc::Rc;
 
 use lockstep_sim::protocol::command::Command;
 use lockstep_view::actions::ActionTarget;
-use yew::prelude::*;
 
-use super::Root;
-use super::component::RootMsg;
+use super::App;
+use super::effect::Effect;
+use super::screen::View;
 use crate::app::focus_view::context as focus_view;
-use crate::app::focus_view::context::Screen;
-use crate::app::msg::{Msg, Tab};
+use crate::app::msg::Tab;
 use crate::app::playground::context::{Playground, Request};
 use crate::base::history::Version;
 use crate::lesson::stops::Stop;
 use crate::player::{Controller, Player, Redraw, Viewpoint};
+use crate::playground::Challenge;
 use crate::playground::Origin;
-use crate::web::widgets::focus;
+use crate::playground::Task;
+use lockstep_view::compare::Side;
 
 pub(super) struct PlaygroundState {
     controller: Controller,
@@ -34,10 +34,9 @@ pub(super) struct PlaygroundState {
     /// The source that was last stored.
     saved_text: Rc<str>,
     delay_level: u8,
-    send: Callback<Request>,
 }
 
-impl Root {
+impl App {
     /// Gives the open run a new controller, whose script and Reset are `start`.
     fn set_controller(&mut self, start: Version, origin: Option<Origin>) {
         self.playground = Some(Box::new(PlaygroundState {
@@ -47,12 +46,15 @@ impl Root {
             finding: None,
             saved_text: Rc::default(),
             delay_level: 0,
-            send: self.chunk.send.reform(RootMsg::Playground),
         }));
     }
 
     fn viewpoint(&self) -> Viewpoint {
-        Viewpoint { group: self.state.group, topic: self.state.topic, locale: self.settings.locale }
+        Viewpoint {
+            group: self.run_view.group,
+            topic: self.run_view.topic,
+            locale: self.settings.locale,
+        }
     }
 
     /// Calls `work` if the run has a controller, and applies its effects to the page.
@@ -84,7 +86,7 @@ impl Root {
             Request::SetSpeed(speed) => self.play.set_playground_speed(speed),
             Request::OpenCard(subject) => {
                 let card = (ActionTarget::Subject(subject), None);
-                self.act(Msg::Select(Some(subject)));
+                self.select(Side::First, Some(subject));
                 self.handle_focus(focus_view::Request::ShowCard(Some(card)));
             }
             Request::SkipWait => self.control(Controller::skip_wait),
@@ -114,7 +116,7 @@ impl Root {
     /// Pauses while the answer is open.
     fn show_why(&mut self, is_shown: bool) {
         self.pause_while(is_shown);
-        self.state.selection = None;
+        self.run_view.selection = None;
 
         let real_ms = self.real_ms;
         self.control(|controller, player| controller.show_why(player, is_shown, real_ms));
@@ -124,8 +126,7 @@ impl Root {
     /// for the problem that the sentence states.
     pub(super) fn ask_for_fixes(&mut self, finding: Option<usize>) {
         if finding.is_some() {
-            self.state.shows_results = false;
-            self.set_screen(Screen::Focus);
+            self.set_screen(View::Diagram);
         }
         self.start_playground();
         self.play.seek_time(self.play.now());
@@ -153,9 +154,9 @@ impl Root {
         if let Some(playground) = &mut self.playground {
             playground.finding.take_if(|_| self.play.is_playing());
             if !playground.controller.is_report_complete() {
-                self.frames.request();
+                self.effects.push(Effect::RequestFrame);
             } else if std::mem::take(&mut playground.awaits_fixes) {
-                focus::press_when_drawn("[data-testid=fix-it]");
+                self.effects.push(Effect::OpenFixes);
             }
         }
 
@@ -165,7 +166,17 @@ impl Root {
         redraw == Redraw::Page
     }
 
-    pub(super) fn playground_context(&self) -> Option<Playground> {
+    /// Returns the position from which the open playground was entered, and its challenge.
+    pub(crate) fn playground_place(&self) -> Option<(Option<&Origin>, Option<&Challenge>)> {
+        let playground = self.playground.as_ref().filter(|_| self.play.is_playground())?;
+        let challenge = match &playground.controller.task {
+            Some(Task::Challenge(challenge)) => Some(&**challenge),
+            Some(Task::Experiment(_)) | None => None,
+        };
+        Some((playground.origin.as_ref(), challenge))
+    }
+
+    pub(crate) fn playground_context(&self) -> Option<Playground> {
         let playground = self.playground.as_ref()?;
         let controller = &playground.controller;
         let report = controller.report();
@@ -186,7 +197,6 @@ impl Root {
             timeline_ms,
             delay_level: playground.delay_level,
             finding: playground.finding,
-            send: playground.send.clone(),
         })
     }
 }

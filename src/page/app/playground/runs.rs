@@ -1,13 +1,11 @@
 //! The runs that an address or the browser's storage names: a ready question, the last run, and the
 //! run that a reload or the Back button returns to.
 
-use crate::app::Root;
-use crate::app::link::Link;
-use crate::app::msg::Start;
+use crate::app::App;
+use crate::app::address::Start;
 use crate::playground::{Notice, Question, SavedRun};
-use crate::web::platform::embed::is_embedded;
 
-impl Root {
+impl App {
     pub(super) fn ask_by_id(&mut self, id: String) {
         self.control(|controller, player| match Question::with_id(&id) {
             Some(question) => controller.ask(player, question),
@@ -16,7 +14,7 @@ impl Root {
     }
 
     pub(super) fn offer_last_run(&mut self) {
-        if !is_embedded() && SavedRun::last().is_some() {
+        if !self.host.is_embedded() && SavedRun::last().is_some() {
             self.control(|controller, player| controller.notify(player, Notice::LastRun));
         }
     }
@@ -40,13 +38,18 @@ impl Root {
 
     /// Restores what the address lacks, if this tab has shown its run before.
     pub(super) fn restore_playground(&mut self) -> bool {
-        if !Link::is_own_entry() || !self.play.is_interactive() {
+        if !self.is_own_entry() || !self.play.is_interactive() {
             return false;
         }
 
         let Some(saved) = SavedRun::of_source(&self.play.text()) else { return false };
         self.resume_saved(saved);
         true
+    }
+
+    /// Whether this tab has written the address.
+    pub(super) fn is_own_entry(&self) -> bool {
+        self.address.run().is_some_and(|link| matches!(link.at, Some(Start::Revisit(_))))
     }
 
     fn resume_saved(&mut self, saved: SavedRun) {
@@ -61,7 +64,7 @@ impl Root {
         let Some(playground) = self.playground.as_deref_mut() else { return };
 
         let has_history = self.play.is_playground() || self.play.history().can_undo();
-        if playground.saved_text == text || is_embedded() || !has_history {
+        if playground.saved_text == text || self.host.is_embedded() || !has_history {
             return;
         }
         playground.saved_text = text;

@@ -1,8 +1,6 @@
-//! The state and requests of Setup, Results and undo, which components reach through a Yew context.
+//! The state and requests of Setup, Results and undo.
 
 use std::rc::Rc;
-
-use yew::prelude::*;
 
 /// A request to the app.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,7 +43,7 @@ pub(crate) enum Exit {
     Origin(String),
 }
 
-/// The context value.
+/// What the components read.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Setup {
     /// Whether the Scenario tab shows the Setup form instead of the source.
@@ -60,11 +58,4 @@ pub(crate) struct Setup {
     pub can_redo: bool,
     /// Whether the open scenario came from a [`Request`] or an undo, which keep unapplied input.
     pub keeps_input: bool,
-    pub send: Callback<Request>,
-}
-
-/// Returns the context; outside the app, one that ignores requests.
-#[hook]
-pub(crate) fn use_setup() -> Setup {
-    use_context::<Setup>().unwrap_or_default()
 }

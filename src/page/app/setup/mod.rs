@@ -4,18 +4,19 @@ pub(crate) mod context;
 use std::rc::Rc;
 
 use lockstep_scenario::{load, with_title};
-use yew::Callback;
 
-use super::Root;
+use super::App;
 use crate::app::msg::{Msg, Tab};
+use crate::app::msg::{OpenMsg, PanelMsg, RunMsg};
 use crate::app::setup::context::{Request, Setup};
-use crate::base::history::{History, Version};
+use crate::base::history::Version;
 use crate::base::storage::title_of;
 use crate::i18n::Locale;
 use crate::i18n::panel::new_scenario;
 use crate::lesson::scenario::Scenario;
 use crate::playground::recent;
 
+#[derive(Default)]
 pub(super) struct SetupState {
     pub(super) shows_setup: bool,
     pub(super) shows_requests: bool,
@@ -23,71 +24,51 @@ pub(super) struct SetupState {
     recorded: Option<Rc<str>>,
     /// The last scenario that a request or an undo opened.
     pub(super) opened: Option<Rc<Scenario>>,
-    send: Callback<Request>,
 }
 
-impl SetupState {
-    pub(crate) fn new(send: Callback<Request>) -> Self {
-        Self { shows_setup: false, shows_requests: false, recorded: None, opened: None, send }
-    }
-}
-
-impl Root {
-    /// Returns the value of the playground context.
-    pub(super) fn setup_context(&self) -> Setup {
+impl App {
+    /// Returns what the components read, without the playground's title.
+    pub(crate) fn setup_context(&self) -> Setup {
         let state = &self.setup;
         Setup {
             shows_setup: state.shows_setup,
-            shows_results: self.state.shows_results,
+            shows_results: self.screen.shows_results(),
             shows_requests: state.shows_requests,
-            place: self.chunk.code.and_then(|code| (code.playground_place)(self)),
+            place: None,
             can_undo: self.play.history().can_undo(),
             can_redo: self.play.history().can_redo(),
             keeps_input: state.opened.as_ref().is_some_and(|s| Rc::ptr_eq(s, self.play.scenario())),
-            send: state.send.clone(),
         }
     }
 
     /// Handles a message like [`Self::act`], and records its change to the source. Returns whether
     /// to render.
     pub(super) fn act_with_history(&mut self, msg: Msg) -> bool {
-        let (scenario, text, now_ms) =
-            (Rc::clone(self.play.scenario()), self.play.text(), self.play.now());
+        let (text, now_ms) = (self.play.text(), self.play.now());
         let is_in_editor = self.state.tab == Tab::Scenario && !self.setup.shows_setup;
-        let (mut replaced, mut is_navigation) = (None, false);
-        match msg.inner() {
-            Msg::OpenTab(Tab::Scenario) => self.setup.shows_setup = false,
-            Msg::New => self.setup.shows_setup = self.state.picker_open || !is_in_editor,
-            _ => {}
-        }
-        match &msg {
-            Msg::RunText(_) | Msg::New | Msg::RestorePrevious => {
-                replaced = Some(Version { text, at_ms: Some(now_ms) });
+        match msg {
+            Msg::Panel(PanelMsg::OpenTab(Tab::Scenario)) => self.setup.shows_setup = false,
+            Msg::Open(OpenMsg::New) => {
+                self.setup.shows_setup = self.state.picker_open || !is_in_editor
             }
-            Msg::Opened { .. } | Msg::Changed { .. } | Msg::Follow => is_navigation = true,
             _ => {}
         }
-        let is_share = matches!(msg, Msg::Share);
+        let is_edit = matches!(
+            msg,
+            Msg::Run(RunMsg::RunText(_))
+                | Msg::Open(OpenMsg::New)
+                | Msg::Open(OpenMsg::RestorePrevious)
+        );
+        let is_share = matches!(msg, Msg::Panel(PanelMsg::Share));
         let render = self.act(msg);
         if is_share && self.play.edited().is_some() && self.comparison.is_none() {
             // The run's hash counts scheduled commands, so an injected command and its source line
             // give the same events but different hashes. Continue as the link will.
             self.reopen(&Version { text: self.play.text(), at_ms: None });
         }
-        if let Some(replaced) = replaced {
-            self.play.record(replaced);
+        if is_edit {
+            self.play.record(Version { text, at_ms: Some(now_ms) });
         }
-        if is_navigation && !Rc::ptr_eq(&scenario, self.play.scenario()) {
-            self.play.set_history(History::default());
-            self.setup.shows_setup = false;
-            let opened = Rc::clone(self.play.scenario());
-            if opened.id.is_empty() {
-                self.play.open_linked_bookmarks(&opened.text);
-            }
-            self.show_linked_panel();
-        }
-        // A link with errors opens in the editor.
-        self.setup.shows_setup &= !is_navigation || self.state.offered.is_none();
         render
     }
 
@@ -99,7 +80,7 @@ impl Root {
             Request::ShowSetup => {
                 self.require_workbench();
                 self.setup.shows_setup = true;
-                self.state.act(Msg::OpenTab(Tab::Scenario));
+                self.state.open_tab(Tab::Scenario);
             }
             Request::ShowResults(is_shown) => self.show_results(is_shown),
             Request::ShowRequests(is_shown) => self.setup.shows_requests = is_shown,
@@ -111,7 +92,7 @@ impl Root {
                 if matches!(request, Request::Open(_)) && !is_template {
                     self.add_to_recent(None);
                 }
-                self.act(Msg::RunText(Rc::clone(new)));
+                self.run_edited(new);
                 self.setup.opened = Some(Rc::clone(self.play.scenario()));
                 // A preset is not a version of the scenario that it replaces.
                 let is_version =
@@ -145,6 +126,6 @@ impl Root {
         }
         let recorded = self.setup.recorded.replace(Rc::clone(&text));
         let earlier = recorded.filter(|recorded| Some(recorded) == earlier);
-        recent::record_version(earlier.as_deref(), &text, js_sys::Date::now() as u64);
+        recent::record_version(earlier.as_deref(), &text, (self.host.date)() as u64);
     }
 }

@@ -1,15 +1,8 @@
-//! The teaching state and requests, which components reach through a Yew context.
+//! The teaching state and requests.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::Ms;
-use yew::prelude::*;
-
-use crate::lesson::scenario::Scenario;
-use crate::lesson::slides::Slide;
 use crate::playground::Challenge;
-use crate::teaching::clip::{ClipRange, ClipStatus};
 use crate::teaching::course::Course;
 use crate::teaching::position::Position;
 use crate::teaching::stopwatch::Stopwatch;
@@ -38,17 +31,24 @@ pub(crate) enum Request {
     AskAddress(bool),
     OpenNotes,
     CloseNotes,
+    /// The browser has refused to open the notes window.
+    NotesBlocked,
     /// Opens a dialog, or closes it.
     Show(Option<Dialog>),
-    /// The downloaded track file with this name, or why it is unavailable.
-    Listed(String, Result<Track, String>),
+    /// Opens the track, the list or the slide that the address names.
+    FollowLink,
+    /// The participants' file with this name; `None` if its download has failed.
+    Listed(Rc<str>, Option<Rc<str>>),
+    /// The lesson of an item, for the loading of a track with this number.
+    Downloaded {
+        loading: u32,
+        item: usize,
+        text: Option<Rc<str>>,
+    },
     /// Loads a track's lessons for a purpose.
     Load(Track, Purpose),
     /// The result of [`Self::Load`]: the course, or the title of a lesson that failed to load.
     Loaded(Result<Rc<Course>, String>, Purpose),
-    Drawn(Rc<Diagrams>),
-    /// Draws a slide for the notes window, and cancels the previous such request.
-    Preview(Rc<Scenario>, Slide, Callback<Drawing>),
     /// Opens the source that the lesson form has made, in place of its earlier version.
     OpenLesson {
         source: Rc<str>,
@@ -58,9 +58,6 @@ pub(crate) enum Request {
     OpenChallenge(Rc<Challenge>),
     /// Opens a challenge under the number that a track gives it.
     OpenTrackChallenge(Rc<Challenge>, usize),
-    /// Records a part of the open run, and reports on it until it is saved or cancelled.
-    SaveClip(ClipRange, Callback<ClipStatus>),
-    CancelClip,
     CloseHandout,
     LeaveTrack,
 }
@@ -100,26 +97,15 @@ pub(crate) enum LessonUse {
     AddToTrack(Option<String>),
 }
 
-/// A diagram that does not follow the open run.
+/// When the dialog for the participants' address is shown.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Drawing {
-    pub svg: Html,
-    /// The time that its countdowns show.
-    pub at_ms: Ms,
+pub(crate) enum AddressPrompt {
+    /// Unless this track or the page has an address, or the presenter has answered.
+    IfLacking(Rc<Course>),
+    Always,
 }
 
-/// Drawings by the index of a track's item and their time.
-pub(crate) type Diagrams = BTreeMap<(usize, Ms), Drawing>;
-
-/// The open handout.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Handout {
-    pub course: Rc<Course>,
-    /// `None` until they are drawn.
-    pub diagrams: Option<Rc<Diagrams>>,
-}
-
-/// The context value.
+/// What the components read.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Teaching {
     /// Set in presentation mode and while the notes window is open.
@@ -129,25 +115,11 @@ pub(crate) struct Teaching {
     pub timer: Stopwatch,
     /// The time spent on the track's current item.
     pub item_timer: Stopwatch,
-    pub asks_address: bool,
+    pub address_prompt: Option<AddressPrompt>,
     pub dialog: Option<Dialog>,
     pub is_loading: bool,
     /// The title of a lesson that could not be loaded.
     pub missing_lesson: Option<String>,
-    pub handout: Option<Handout>,
+    pub handout: Option<Rc<Course>>,
     pub is_popup_blocked: bool,
-    pub send: Callback<Request>,
-}
-
-impl Teaching {
-    /// Returns an event handler that sends `request`.
-    pub(crate) fn on<E: 'static>(&self, request: Request) -> Callback<E> {
-        self.send.reform(move |_| request.clone())
-    }
-}
-
-/// Returns the teaching context; outside the app, one that ignores requests.
-#[hook]
-pub fn use_teaching() -> Teaching {
-    use_context::<Teaching>().unwrap_or_default()
 }

@@ -1,21 +1,19 @@
 //! The time spent on the track's current item, from which challenges and breaks count down.
 
-use js_sys::Date;
-
 use super::TeachingState;
+use crate::base::preferences::{read_for_tab, write_for_tab};
 use crate::teaching::stopwatch::Stopwatch;
-use crate::web::platform::storage::{read_for_tab, write_for_tab};
 
 /// Session storage key of the timed item's index and its timer, by line.
 const COUNTDOWN: &str = "lockstep.countdown";
 
 impl TeachingState {
     /// Restarts the countdown if the track has moved to another item.
-    pub(super) fn update_countdown(&mut self) {
+    pub(super) fn update_countdown(&mut self, date_ms: f64) {
         let Some((_, item)) = self.shared.course else { return };
         if self.timed_item != Some(item) {
             self.timed_item = Some(item);
-            self.set_item_timer(Stopwatch::started(Date::now()));
+            self.set_item_timer(Stopwatch::started(date_ms));
         }
     }
 

@@ -2,48 +2,33 @@
 
 use std::rc::Rc;
 
-use js_sys::{Date, Promise};
-use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::JsFuture;
-use yew::Callback;
-
 use super::TeachingState;
-use super::slide_link::value_of;
-use crate::app::Root;
-use crate::app::fetch::{LatestRequest, fetch_lesson};
-use crate::app::link::{Entry, Link};
-use crate::app::msg::Msg;
-use crate::app::settings::Settings;
-use crate::app::teaching::context::{Dialog, Purpose, Request};
+use super::context::{AddressPrompt, Dialog, Purpose, Request};
+use super::slide_link::TrackValues;
+use crate::app::App;
+use crate::app::address::{Address, Entry, encode};
+use crate::app::effect::{Download, FocusTarget, Input};
+use crate::base::preferences::{read_for_tab, write_for_tab};
 use crate::lesson::scenario::Scenario;
 use crate::teaching::course::Course;
 use crate::teaching::joined::JoinedTrack;
 use crate::teaching::stopwatch::Stopwatch;
-use crate::teaching::track::link;
-use crate::teaching::track::link::LinkError;
+use crate::teaching::track::link::{self, LinkedSlide};
 use crate::teaching::track::{Content, Track};
-use crate::web::platform::embed::is_embedded;
-use crate::web::platform::storage::{read_for_tab, write_for_tab};
-use crate::web::screens::presenter::must_ask_address;
-use crate::web::widgets::focus;
 
 /// Session storage key of the current track: its item, the timer and the track file, by line.
 const COURSE: &str = "lockstep.course";
 
-impl TeachingState {
-    /// Loads a track's lessons and sends [`Request::Loaded`].
-    pub(super) fn load(&mut self, track: Track, purpose: Purpose) {
-        self.task = Rc::default();
-        (self.shared.is_loading, self.shared.missing_lesson) = (true, None);
-        let (task, send) = (Rc::downgrade(&self.task), self.shared.send.clone());
-        yew::platform::spawn_local(async move {
-            let course = load_course(track).await;
-            if task.upgrade().is_some() {
-                send.emit(Request::Loaded(course, purpose));
-            }
-        });
-    }
+/// A track whose lessons are being downloaded.
+pub(super) struct Loading {
+    track: Track,
+    purpose: Purpose,
+    /// By item; `None` for a download that has failed or is pending, and for other items.
+    sources: Vec<Option<Rc<str>>>,
+    pending: usize,
+}
 
+impl TeachingState {
     /// Saves the position in the current track for this browser tab.
     pub(super) fn save(&self) {
         let Some((course, index)) = &self.shared.course else {
@@ -56,11 +41,64 @@ impl TeachingState {
         let (timer, track) = (self.shared.timer.print(), course.track.print());
         write_for_tab(COURSE, &format!("{index}\n{timer}\n{track}"));
     }
+}
+
+impl App {
+    /// Downloads a track's lessons, and then sends [`Request::Loaded`].
+    pub(super) fn load_track(&mut self, track: Track, purpose: Purpose) {
+        let teaching = &mut self.teaching;
+        (teaching.shared.is_loading, teaching.shared.missing_lesson) = (true, None);
+        teaching.loadings += 1;
+
+        let loading = teaching.loadings;
+        let mut pending = 0;
+        for (item, each) in track.items.iter().enumerate() {
+            if let Content::Lesson(position) = &each.content {
+                self.download_lesson(position.lesson.id, Download::TrackItem { loading, item });
+                pending += 1;
+            }
+        }
+
+        let sources = vec![None; track.items.len()];
+        self.teaching.loading = Some(Loading { track, purpose, sources, pending });
+        self.finish_loading();
+    }
+
+    pub(super) fn receive_item(&mut self, number: u32, item: usize, text: Option<Rc<str>>) {
+        let is_latest = number == self.teaching.loadings;
+        if let Some(loading) = self.teaching.loading.as_mut().filter(|_| is_latest) {
+            loading.sources[item] = text;
+            loading.pending -= 1;
+            self.finish_loading();
+        }
+    }
+
+    fn finish_loading(&mut self) {
+        let Some(Loading { track, purpose, sources, .. }) =
+            self.teaching.loading.take_if(|loading| loading.pending == 0)
+        else {
+            return;
+        };
+
+        let scenarios = track.items.iter().zip(&sources).map(|(item, source)| {
+            let (id, text) = match &item.content {
+                Content::Lesson(position) => (position.lesson.id, source.as_deref()),
+                Content::Own(own) => ("", Some(&*own.source)),
+                Content::Slide(_) | Content::Challenge(_) | Content::Break => return Ok(None),
+            };
+            let scenario = text.and_then(|text| Scenario::read(id, text).ok()).map(Rc::new);
+            scenario.map(Some).ok_or_else(|| item.content.title(self.settings.locale))
+        });
+        let scenarios: Result<_, _> = scenarios.collect();
+
+        let course = scenarios.map(|scenarios| Rc::new(Course::new(track, scenarios)));
+        self.send(Input::Teaching(Request::Loaded(course, purpose)));
+    }
 
     /// Restores what this tab had open before the page was loaded.
-    pub(in crate::app) fn restore(&mut self) {
+    pub(in crate::app) fn restore_teaching(&mut self) {
         self.restore_notes();
-        self.restore_countdown();
+        self.teaching.restore_countdown();
         self.restore_track();
     }
 
@@ -69,83 +107,42 @@ impl TeachingState {
         let mut parts = saved.splitn(3, '\n');
         let (index, timer) = (parts.next()?.parse().ok()?, Stopwatch::parse(parts.next()?)?);
         let track = Track::parse(parts.next()?).ok()?;
-        self.shared.timer = timer;
-        self.load(track, Purpose::Resume(index));
+
+        self.teaching.shared.timer = timer;
+        self.load_track(track, Purpose::Resume(index));
         Some(())
     }
-}
 
-/// Loads all lessons of a track. Fails with the title of the first that is unavailable.
-async fn load_course(track: Track) -> Result<Rc<Course>, String> {
-    let start = |content: &Content| match content {
-        Content::Lesson(position) => Some((position.lesson.id, download(position.lesson.id))),
-        Content::Own(own) => Some(("", Promise::resolve(&JsValue::from_str(&own.source)))),
-        Content::Slide(_) | Content::Challenge(_) | Content::Break => None,
-    };
-    let downloads: Vec<_> = track.items.iter().map(|item| start(&item.content)).collect();
-    let mut scenarios = Vec::new();
-    for (item, download) in track.items.iter().zip(downloads) {
-        let Some((id, download)) = download else {
-            scenarios.push(None);
-            continue;
-        };
-        let text = JsFuture::from(download).await.ok().and_then(|text| text.as_string());
-        let scenario = text.and_then(|text| Scenario::read(id, &text).ok());
-        let missing = || item.content.title(Settings::load().locale);
-        scenarios.push(Some(Rc::new(scenario.ok_or_else(missing)?)));
+    /// Returns the track and the slide that the address names.
+    pub(in crate::app) fn linked_track(&self) -> Option<(Rc<str>, Option<LinkedSlide>)> {
+        let Address::Track { value, slide } = &self.address else { return None };
+        Some((Rc::clone(value), *slide))
     }
-    Ok(Rc::new(Course::new(track, scenarios)))
-}
 
-/// Starts a download. The promise resolves to the lesson's source, or to null on failure.
-fn download(id: &str) -> Promise {
-    Promise::new(&mut |resolve, _| {
-        let done = Callback::from(move |msg| {
-            let text = match msg {
-                Msg::Opened { text, .. } => JsValue::from_str(&text),
-                _ => JsValue::NULL,
-            };
-            // A promise's resolver does not throw.
-            let _ = resolve.call1(&JsValue::NULL, &text);
-        });
-        fetch_lesson(&LatestRequest::default(), &done, id.into(), None, None);
-    })
-}
-
-/// Returns the encoded track in the page's URL, if it names one.
-pub(in crate::app) fn linked_track() -> Option<String> {
-    Link::written().strip_prefix("#track=").filter(|_| !is_embedded()).map(str::to_owned)
-}
-
-impl Root {
-    /// Shows the track or the slide in the page's URL.
-    pub(in crate::app) fn show_linked_track(&mut self) {
-        let Some(parameters) = linked_track() else { return };
-        let (value, slide) = link::split(&parameters);
-        let value = js_sys::decode_uri_component(value).ok().and_then(|value| value.as_string());
+    pub(super) fn show_linked_track(&mut self) {
+        let Some((value, slide)) = self.linked_track() else { return };
         self.play.pause();
-        if value.as_ref().is_some_and(|value| self.open_list(value)) {
+        if self.open_list(&value) {
             return;
         }
 
-        let track = value.as_ref().map_or(Err(LinkError::Damaged), |value| link::parse(value));
-        let track = track.map_err(|error| error.message(self.settings.locale));
+        let track = link::parse(&value).map_err(|error| error.message(self.settings.locale));
 
         if let (Ok(track), Some(slide)) = (&track, slide) {
             let is_resuming = self.teaching.left.is_some() && self.teaching.shared.is_loading;
             match self.teaching.shared.course.clone() {
                 Some((course, _)) if course.track == *track => {
                     let loaded = Request::Loaded(Ok(course), Purpose::Follow(slide));
-                    self.teaching.shared.send.emit(loaded);
+                    self.send(Input::Teaching(loaded));
                 }
                 _ if is_resuming => {}
-                _ => self.teaching.load(track.clone(), Purpose::Follow(slide)),
+                _ => self.load_track(track.clone(), Purpose::Follow(slide)),
             }
             return;
         }
 
         if let Some(track) = track.as_ref().ok().filter(|track| track.is_built_in()) {
-            JoinedTrack::save(&parameters, &track.title);
+            JoinedTrack::save(&encode(&value), &track.title);
         }
         self.teaching.shared.dialog = Some(Dialog::Tracks(Some(track)));
         // The dialog stores the track, so a reload must not bring back its unedited version.
@@ -169,18 +166,18 @@ impl Root {
             Purpose::Present(_) | Purpose::Follow(_) => course.track.shows_address(),
             Purpose::Study(_) | Purpose::Resume(_) => false,
         };
-        shared.asks_address = shows_address && must_ask_address(&course.track);
+        shared.address_prompt = shows_address.then(|| AddressPrompt::IfLacking(Rc::clone(&course)));
 
         let is_open = shared.course.as_ref().is_some_and(|(open, _)| open.track == course.track);
         if purpose != Purpose::Handout {
-            self.teaching.track_value = value_of(&course.track);
+            self.teaching.values = TrackValues::of(&course.track);
             self.teaching.linked = None;
         }
 
         let first = match purpose {
             Purpose::Follow(slide) => {
                 if !is_open {
-                    shared.timer = Stopwatch::started(Date::now());
+                    shared.timer = Stopwatch::started((self.host.date)());
                     self.teaching.timed_item = None;
                 }
                 shared.course = Some((course, 0));
@@ -197,7 +194,7 @@ impl Root {
                 self.teaching.timed_item = None;
                 // A jump within the talk leaves its timer alone.
                 if index == 0 || !is_open || shared.timer == Stopwatch::default() {
-                    shared.timer = Stopwatch::started(Date::now());
+                    shared.timer = Stopwatch::started((self.host.date)());
                 }
                 index
             }
@@ -207,13 +204,13 @@ impl Root {
         (shared.course, shared.dialog) = (Some((course, first)), None);
         self.state.picker_open = false;
         if matches!(purpose, Purpose::Present(_)) {
-            self.dispatch(Msg::Present(true));
+            self.present(true);
         }
         // The first lesson waits behind an opening text slide, in place of whatever was open.
         if let Some(index) = first_lesson.filter(|index| *index != first) {
             self.open_item(index);
         }
         self.open_item(first);
-        focus::when_drawn("#stage");
+        self.move_focus(FocusTarget::Diagram);
     }
 }

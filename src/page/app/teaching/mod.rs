@@ -1,9 +1,7 @@
 //! Handling of teaching [`Request`]s: presentation, tracks, the notes window and handouts.
 
-mod clip;
 pub(crate) mod context;
 mod countdown;
-mod drawing;
 mod handout;
 mod list;
 mod loading;
@@ -17,23 +15,17 @@ mod summary_link;
 
 use std::rc::Rc;
 
-use js_sys::Date;
-use yew::prelude::*;
-
-use super::Root;
-use super::link::Entry;
-use crate::app::frame::Frame;
+use super::App;
+use super::address::{Entry, Location};
+use super::host::Host;
 use crate::app::teaching::context::{Request, Teaching};
 use crate::lesson::results::Status;
 use crate::lesson::slides::Slide;
 use crate::teaching::stopwatch::Stopwatch;
 use crate::teaching::track::link::LinkedSlide;
-use crate::web::platform::popup::Popup;
-use crate::web::screens::presenter::{AddressDialog, Notes};
-use crate::web::screens::track::{HandoutPage, TeachingDialog};
+use context::AddressPrompt;
 
-pub(super) use loading::linked_track;
-
+#[derive(Default)]
 pub(super) struct TeachingState {
     /// The context value, without its position.
     shared: Teaching,
@@ -41,74 +33,39 @@ pub(super) struct TeachingState {
     pub(super) visited: Option<(u32, Slide)>,
     /// The slide to return to after a reload, until it is shown.
     left: Option<resume::LeftSlide>,
-    /// The `track` parameter of the current track, which is slow to compute.
-    track_value: String,
+    values: slide_link::TrackValues,
     /// The slide that was last written to the URL, and its run.
     linked: Option<(u32, LinkedSlide)>,
     /// Set while a link or a reload opens a slide, which must add no history entries.
     pub(super) keeps_history_entry: bool,
     /// The index of the item that the countdown belongs to.
     timed_item: Option<usize>,
-    notes: Option<Popup>,
+    shows_notes: bool,
     /// The status last recorded for the open lesson, and its run.
     recorded: Option<(u32, Status)>,
-    /// Kept alive by the state and watched by the task that loads a track or draws a handout.
-    /// Replacing it cancels that task.
-    task: Rc<()>,
-    /// Like `task`, for the preview in the notes window.
-    preview_task: Rc<()>,
-    clip_task: Rc<()>,
+    loading: Option<loading::Loading>,
+    /// The number of the latest loading.
+    loadings: u32,
 }
 
 impl TeachingState {
-    pub(crate) fn new(send: Callback<Request>) -> Self {
-        Self {
-            shared: Teaching { send, ..Teaching::default() },
-            visited: None,
-            left: resume::LeftSlide::take(),
-            track_value: String::new(),
-            linked: None,
-            keeps_history_entry: false,
-            timed_item: None,
-            notes: None,
-            recorded: None,
-            task: Rc::default(),
-            preview_task: Rc::default(),
-            clip_task: Rc::default(),
-        }
+    pub(super) fn new(host: &Host, location: &Location) -> Self {
+        Self { left: resume::LeftSlide::take(host, location), ..Self::default() }
     }
 }
 
-impl Root {
+impl App {
     /// Returns the value of the teaching context.
-    pub(super) fn teaching_context(&self) -> Teaching {
-        let is_needed = self.state.presenting || self.teaching.notes.is_some();
+    pub(crate) fn teaching_context(&self) -> Teaching {
+        let is_needed = self.screen.is_presenting() || self.teaching.shows_notes;
         let position =
             is_needed.then(|| Rc::new(self.detour_origin().unwrap_or_else(|| self.position())));
         Teaching { position, ..self.teaching.shared.clone() }
     }
 
-    /// Renders the dialogs, the handout and the notes window.
-    pub(super) fn teaching_view(&self, frame: &Rc<Frame>) -> Html {
-        let (shared, locale) = (&self.teaching.shared, frame.locale);
-        let notes = self.teaching.notes.as_ref().map(|popup| {
-            let host = popup.host.clone();
-            create_portal(
-                html! { <Notes host={host.clone()} {locale} is_dark={frame.dark} /> },
-                host,
-            )
-        });
-        html! {<>
-            <key="dialog">if let Some(dialog) = shared.dialog.clone() { <TeachingDialog {dialog} frame={frame.clone()} /> }</>
-            <key="handout">if let Some(handout) = shared.handout.clone() { <HandoutPage {handout} {locale} /> }</>
-            <key="address">if shared.asks_address { <AddressDialog {locale} /> }</>
-            <key="notes">{ notes }</>
-        </>}
-    }
-
     /// Brings the countdown and the URL up to date with the position in the track.
     pub(super) fn follow_track(&mut self) {
-        self.teaching.update_countdown();
+        self.teaching.update_countdown((self.host.date)());
         self.update_slide_link();
     }
 
@@ -127,24 +84,28 @@ impl Root {
             }
             Request::Jump { item, slide } => self.jump(item, slide),
             Request::Resume(slide) => self.resume_at(slide),
-            Request::ToggleTimer => shared.timer = shared.timer.toggled(Date::now()),
-            Request::ResetTimer => shared.timer = Stopwatch::started(Date::now()),
+            Request::ToggleTimer => shared.timer = shared.timer.toggled((self.host.date)()),
+            Request::ResetTimer => shared.timer = Stopwatch::started((self.host.date)()),
             Request::ToggleCountdown => {
-                let timer = shared.item_timer.toggled(Date::now());
+                let timer = shared.item_timer.toggled((self.host.date)());
                 self.teaching.set_item_timer(timer);
             }
             Request::ResetCountdown => {
-                self.teaching.set_item_timer(Stopwatch::started(Date::now()))
+                self.teaching.set_item_timer(Stopwatch::started((self.host.date)()))
             }
-            Request::AskAddress(is_open) => shared.asks_address = is_open,
-            Request::OpenNotes => self.teaching.open_notes(self.settings.locale),
-            Request::CloseNotes => self.teaching.close_notes(),
+            Request::AskAddress(is_open) => {
+                shared.address_prompt = is_open.then_some(AddressPrompt::Always)
+            }
+            Request::OpenNotes => self.show_notes(true),
+            Request::CloseNotes => self.show_notes(false),
+            Request::NotesBlocked => {
+                shared.is_popup_blocked = true;
+                self.show_notes(false);
+            }
             Request::Show(dialog) => {
                 let was_linked = self.shows_linked_list();
                 let shared = &mut self.teaching.shared;
-                if shared.is_loading {
-                    self.teaching.task = Rc::default();
-                }
+                self.teaching.loading = None;
                 (shared.dialog, shared.is_loading, shared.missing_lesson) = (dialog, false, None);
                 self.update_summary_link();
                 if was_linked {
@@ -154,15 +115,11 @@ impl Root {
                 self.state.picker_open = false;
                 self.play.pause();
             }
-            Request::Listed(file, track) => self.show_listed(&file, track),
-            Request::Load(track, purpose) => self.teaching.load(track, purpose),
+            Request::FollowLink => self.show_linked_track(),
+            Request::Listed(file, source) => self.show_listed(&file, source.as_deref()),
+            Request::Downloaded { loading, item, text } => self.receive_item(loading, item, text),
+            Request::Load(track, purpose) => self.load_track(track, purpose),
             Request::Loaded(course, purpose) => self.use_course(course, purpose),
-            Request::Drawn(diagrams) => {
-                if let Some(handout) = &mut shared.handout {
-                    handout.diagrams = Some(diagrams);
-                }
-            }
-            Request::Preview(scenario, slide, done) => self.preview(scenario, slide, done),
             Request::OpenLesson { source, earlier, purpose } => {
                 self.open_own_lesson(&source, &earlier, purpose)
             }
@@ -174,12 +131,10 @@ impl Root {
                 shared.dialog = None;
                 self.open_challenge(&challenge, Some(number));
             }
-            Request::SaveClip(range, report) => self.save_clip(range, report),
-            Request::CancelClip => self.teaching.clip_task = Rc::default(),
             Request::CloseHandout => self.close_handout(),
             Request::LeaveTrack => shared.course = None,
         }
         self.teaching.save();
-        self.teaching.save_notes();
+        self.save_notes();
     }
 }

@@ -1,14 +1,14 @@
 //! Opens the lesson that the lesson form has made, and presents, shares or stores it.
 
-use crate::app::Root;
-use crate::app::focus_view::context::Screen;
-use crate::app::link::Entry;
-use crate::app::msg::{Msg, Start};
+use crate::app::App;
+use crate::app::address::Entry;
+use crate::app::address::Start;
+use crate::app::screen::View;
 use crate::app::teaching::context::{Dialog, LessonUse};
 use crate::run::opened::Opened;
 use crate::teaching::draft::FinishedLesson;
 
-impl Root {
+impl App {
     pub(super) fn open_own_lesson(&mut self, source: &str, earlier: &str, purpose: LessonUse) {
         let replaced = self.play.version();
         let Some(lesson) = FinishedLesson::new(source, earlier) else { return };
@@ -18,11 +18,10 @@ impl Root {
         }
 
         self.close_playground();
-        self.state.shows_results = false;
         self.focus.opened = Opened::ByStep;
         self.teaching.shared.dialog = None;
         self.teaching.shared.course = None;
-        self.set_screen(Screen::Focus);
+        self.set_screen(View::Diagram);
         self.play.end_animation();
         self.update_url(Entry::New, Some(0));
         self.add_to_recent(None);
@@ -30,7 +29,7 @@ impl Root {
         match purpose {
             LessonUse::Present => {
                 lesson.keep();
-                self.dispatch(Msg::Present(true));
+                self.present(true);
             }
             LessonUse::Share => {
                 lesson.keep();

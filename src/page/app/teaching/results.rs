@@ -1,12 +1,12 @@
 //! Recording of a learner's results. A presenter's answers are the audience's and do not count.
 
-use crate::app::Root;
+use crate::app::App;
 use crate::lesson::catalogue::LessonPosition;
 use crate::lesson::progress::{Mark, Progress};
 use crate::lesson::result_store;
 use crate::lesson::results::Status;
 
-impl Root {
+impl App {
     /// Returns the result id of the open scenario if it is a teacher's lesson in the current track.
     fn own_lesson_id(&self) -> Option<String> {
         let (course, index) = self.teaching.shared.course.as_ref()?;
@@ -21,7 +21,7 @@ impl Root {
     pub(in crate::app) fn record_answer(&self, ask: usize, option: usize) {
         let play = &self.play;
         let choice = play.scenario().program.asks.get(ask).and_then(|ask| ask.choices.get(option));
-        let counts = !self.state.presenting && play.answers().answer(ask).is_none();
+        let counts = !self.screen.is_presenting() && play.answers().answer(ask).is_none();
         let id = Some(play.scenario().id.to_string()).filter(|id| !id.is_empty());
         let id = id.or_else(|| self.own_lesson_id()).filter(|_| counts);
         if let Some((id, choice)) = id.zip(choice) {
@@ -50,7 +50,9 @@ impl Root {
 
     /// Records the status of a teacher's lesson.
     pub(in crate::app) fn record_own_lesson(&mut self) {
-        let Some(id) = self.own_lesson_id().filter(|_| !self.state.presenting) else { return };
+        let Some(id) = self.own_lesson_id().filter(|_| !self.screen.is_presenting()) else {
+            return;
+        };
         let (play, program) = (&self.play, &self.play.scenario().program);
         let last_ms = program.steps.last().map_or(program.until_ms, |step| step.at_ms);
         let is_done = play.now() >= last_ms && self.has_answered_all();

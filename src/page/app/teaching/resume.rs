@@ -1,13 +1,12 @@
 //! Returning to presentation mode after a reload.
 
-use super::slide_link::linked_slide;
-use crate::app::Root;
-use crate::app::component::RootMsg;
-use crate::app::link::Link;
-use crate::app::msg::Msg;
+use crate::app::App;
+use crate::app::address::{Location, Source};
+use crate::app::effect::Input;
+use crate::app::host::Host;
 use crate::app::teaching::context::Request;
+use crate::base::preferences::{take_for_tab, write_for_tab};
 use crate::teaching::position::Position;
-use crate::web::platform::storage::{read_for_tab, tab_storage, write_for_tab};
 
 /// Session storage key of the slide at which the page was left: its index, whether the track
 /// reproduces it, and the address, by line.
@@ -22,37 +21,33 @@ pub(super) struct LeftSlide {
 }
 
 /// Returns the page's link without its time or step, which may still change while the page reloads.
-fn address() -> String {
+fn address(location: &Location) -> String {
     let is_position = |part: &str| part.starts_with("t=") || part.starts_with("b=");
-    Link::written().split('&').filter(|part| !is_position(part)).collect()
-}
-
-/// Whether the page was reloaded, as opposed to opened by a link.
-pub(super) fn is_reload() -> Option<bool> {
-    let navigation = web_sys::window()?.performance()?.get_entries_by_type("navigation").get(0);
-    Some(js_sys::Reflect::get(&navigation, &"type".into()).ok()? == "reload")
+    location.fragment.split('&').filter(|part| !is_position(part)).collect()
 }
 
 impl LeftSlide {
     /// Takes the slide that was saved for the page's address. Returns it only once.
-    pub(super) fn take() -> Option<Self> {
-        let saved = read_for_tab(SLIDE)?;
-        tab_storage()?.remove_item(SLIDE).ok()?;
+    pub(super) fn take(host: &Host, location: &Location) -> Option<Self> {
+        let saved = take_for_tab(SLIDE)?;
         let mut lines = saved.splitn(3, '\n');
         let (index, is_planned) = (lines.next()?.parse().ok()?, lines.next()?.parse().ok()?);
-        (is_reload()? && lines.next()? == address()).then_some(Self { index, is_planned })
+        (host.is_reload && lines.next()? == address(location)).then_some(Self { index, is_planned })
     }
 }
 
-impl Root {
+impl App {
     /// Saves the current slide, because the page is being left.
     pub(in crate::app) fn save_slide(&self) {
-        if !self.state.presenting {
+        if !self.screen.is_presenting() {
             return;
         }
         let position = self.position();
         let is_planned = self.is_planned(&position);
-        write_for_tab(SLIDE, &format!("{}\n{is_planned}\n{}", position.slide, address()));
+        write_for_tab(
+            SLIDE,
+            &format!("{}\n{is_planned}\n{}", position.slide, address(&self.location)),
+        );
     }
 
     /// Whether the track alone reproduces the screen.
@@ -70,12 +65,12 @@ impl Root {
     /// Resumes a presentation whose run the address has just restored.
     pub(in crate::app) fn resume_lesson_slide(&mut self) {
         if let Some(left) = self.teaching.left.take_if(|left| !left.is_planned) {
-            self.send_to_chunk(RootMsg::Teaching(Request::Resume(left.index)));
+            self.send_to_chunk(Input::Teaching(Request::Resume(left.index)));
         }
     }
 
     pub(super) fn resume_at(&mut self, slide: usize) {
-        self.dispatch(Msg::Present(true));
+        self.present(true);
         // The playground restores its own way back.
         if self.play.is_playground() {
             return;
@@ -94,9 +89,11 @@ impl Root {
         let item = self.teaching.shared.course.as_ref().map(|(_, item)| *item);
         if let Some((left, item)) = self.teaching.left.take_if(|left| left.is_planned).zip(item) {
             // A link to a run names the unchanged lesson until its fix is shown.
-            let is_fixed = match linked_slide() {
+            let is_fixed = match self.linked_slide() {
                 Some(slide) => slide.is_fixed,
-                None => !Link::written().starts_with("#s="),
+                None => {
+                    !self.address.run().is_some_and(|link| matches!(link.source, Source::Lesson(_)))
+                }
             };
             self.return_to_slide(item, left.index, is_fixed);
         }

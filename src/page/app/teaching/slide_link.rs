@@ -2,27 +2,36 @@
 
 use std::rc::Rc;
 
-use crate::app::Root;
-use crate::app::link::{self, Entry, MAX_FRAGMENT_LEN};
-use crate::app::msg::Msg;
+use crate::app::App;
+use crate::app::address::{Address, Entry, Location, MAX_FRAGMENT_LEN};
+use crate::app::effect::FocusTarget;
 use crate::lesson::slides::SlideKind;
 use crate::teaching::position::Position;
 use crate::teaching::track::Track;
 use crate::teaching::track::link as track_link;
 use crate::teaching::track::link::LinkedSlide;
-use crate::web::widgets::focus;
 
-/// Returns the slide that the page's URL names.
-pub(super) fn linked_slide() -> Option<LinkedSlide> {
-    track_link::split(&super::linked_track()?).1
+/// The `track` parameter of the current track, which is slow to compute.
+#[derive(Default)]
+pub(super) struct TrackValues {
+    whole: Rc<str>,
+    /// Without the notes.
+    public: Rc<str>,
 }
 
-/// Returns the encoded value of a track's `track` parameter.
-pub(super) fn value_of(track: &Track) -> String {
-    js_sys::encode_uri_component(&track_link::value(track)).into()
+impl TrackValues {
+    pub(super) fn of(track: &Track) -> Self {
+        let public = track_link::value(&track.without_notes()).into();
+        Self { whole: track_link::value(track).into(), public }
+    }
 }
 
-impl Root {
+impl App {
+    /// Returns the slide that the address names.
+    pub(super) fn linked_slide(&self) -> Option<LinkedSlide> {
+        self.linked_track()?.1
+    }
+
     /// Whether a track is being downloaded for a link or a reload, and not from its dialog.
     pub(in crate::app) fn awaits_slide(&self) -> bool {
         self.teaching.shared.is_loading && self.teaching.shared.dialog.is_none()
@@ -37,17 +46,24 @@ impl Root {
         }
         self.teaching.linked = shown;
 
-        let value = &self.teaching.track_value;
-        let fragment = shown.map(|(_, slide)| format!("track={value}{}", slide.parameters(value)));
-        match fragment.filter(|fragment| fragment.len() <= MAX_FRAGMENT_LEN) {
-            Some(fragment) => link::write(Entry::Same, &fragment),
-            None if linked_slide().is_some() => self.update_url(Entry::Same, Some(self.play.now())),
+        let TrackValues { whole, public } = &self.teaching.values;
+        let addresses = shown.map(|(_, slide)| {
+            [whole, public]
+                .map(|value| Address::Track { value: Rc::clone(value), slide: Some(slide) })
+        });
+        match addresses.filter(|[_, public]| public.print().len() <= MAX_FRAGMENT_LEN) {
+            Some([whole, public]) => {
+                self.write_location(Entry::Same, Location::of(&whole, &public))
+            }
+            None if self.linked_slide().is_some() => {
+                self.update_url(Entry::Same, Some(self.play.now()))
+            }
             None => {}
         }
     }
 
     fn planned_slide(&self) -> Option<LinkedSlide> {
-        if !self.state.presenting {
+        if !self.screen.is_presenting() {
             return None;
         }
 
@@ -75,11 +91,11 @@ impl Root {
         // A lesson that is being fetched must not arrive later and replace the slide.
         self.request.forget();
         self.close_playground();
-        self.dispatch(Msg::Present(true));
+        self.present(true);
         self.teaching.keeps_history_entry = true;
 
         // Leaving the presentation at a text slide uncovers a lesson of the track.
-        if course.scenario(item).is_none() && linked_slide().is_some() {
+        if course.scenario(item).is_none() && self.linked_slide().is_some() {
             let lessons = course.track.lessons().map(|(index, _)| index);
             if let Some(nearest) = lessons.min_by_key(|index| index.abs_diff(item)) {
                 self.open_item(nearest);
@@ -92,6 +108,6 @@ impl Root {
 
         self.teaching.keeps_history_entry = false;
         self.teaching.linked = None;
-        focus::when_drawn("#stage");
+        self.move_focus(FocusTarget::Diagram);
     }
 }

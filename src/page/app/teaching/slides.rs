@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
-use crate::app::Root;
-use crate::app::fetch::fetch_lesson;
-use crate::app::link::{Entry, Link};
-use crate::app::msg::{Msg, Start, Tab};
+use crate::app::App;
+use crate::app::address::Start;
+use crate::app::address::{Address, Entry};
+use crate::app::effect::Input;
+use crate::app::fetch::Purpose;
+use crate::app::msg::Tab;
 use crate::app::step_view::StepViews;
 use crate::app::teaching::context::{Dialog, Request};
 use crate::lesson::catalogue::next_of;
@@ -14,7 +16,7 @@ use crate::lesson::slides::{Ending, Slide, SlideKind, locate, slides_with};
 use crate::teaching::joined::JoinedTrack;
 use crate::teaching::position::Position;
 
-impl Root {
+impl App {
     pub(in crate::app) fn position(&self) -> Position {
         let (play, course) = (&self.play, self.teaching.shared.course.clone());
         let in_track =
@@ -83,12 +85,12 @@ impl Root {
         if let Some(next) = self.play.scenario().lesson_id().and_then(next_of) {
             let id = next.lesson.id;
             // A second press while the lesson loads must not add another history entry.
-            if Link::written() != format!("#s={id}") {
+            if self.address != Address::of_lesson(id) {
                 self.save_position();
-                Link::show(id);
+                self.write_address(Entry::New, &Address::of_lesson(id));
             }
             (self.state.tab, self.state.panel_open) = (Tab::Lesson, false);
-            fetch_lesson(&self.request, &self.on, id.into(), Some(Start::Instant(0)), None);
+            self.fetch_lesson(id.into(), Purpose::Open { at: Some(Start::Instant(0)), with: None });
         }
     }
 
@@ -102,7 +104,7 @@ impl Root {
     pub(in crate::app) fn next_in_track(&mut self) {
         let Some((course, index)) = &self.teaching.shared.course else { return };
         let count = course.track.items.len();
-        if self.state.presenting || self.teaching.notes.is_some() {
+        if self.screen.is_presenting() || self.teaching.shows_notes {
             return self.open_item((index + 1).min(course.track.end()));
         }
         match (index + 1..count).find(|index| course.scenario(*index).is_some()) {
@@ -112,7 +114,7 @@ impl Root {
                     Some(_) => Dialog::List(Some(Ok(course.track.clone()))),
                     None => Dialog::Tracks(None),
                 };
-                self.teaching.shared.send.emit(Request::Show(Some(dialog)));
+                self.send(Input::Teaching(Request::Show(Some(dialog))));
             }
         }
     }
@@ -198,7 +200,7 @@ impl Root {
         }
         self.close_step_view();
         self.step_views = StepViews::default();
-        (self.state.selection, self.state.violation) = (None, None);
+        (self.run_view.selection, self.run_view.violation) = (None, None);
         // Only the way from the slide before is animated, however fast the presenter clicks.
         self.play.end_animation();
         if is_animated && slide.at_ms > self.play.now() && !slide.kind.is_closing() {
@@ -235,11 +237,11 @@ impl Root {
         let Some(scenario) = scenario else { return };
         self.save_position();
         let (id, text) = (Rc::clone(&scenario.id), Rc::clone(&scenario.text));
-        let is_presented = self.state.presenting || self.teaching.notes.is_some();
+        let is_presented = self.screen.is_presenting() || self.teaching.shows_notes;
         let at = is_presented.then_some(Start::Instant(0));
         self.state.tab = Tab::Lesson;
         self.focus.is_chosen = true;
-        self.dispatch(Msg::Opened { id, text, at, with: None });
+        self.open_lesson(id, &text, at, None);
         self.update_url(Entry::New, None);
         if is_presented {
             self.show_slide(0, false);

@@ -1,9 +1,11 @@
-//! A substitute for Web Storage in native tests. Each test has its own, since it has its own thread.
+//! A substitute for Web Storage. Each test has its own, since it has its own thread.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-use super::{Area, UNSAVED};
+use super::{Area, Backend};
+
+pub(super) static BACKEND: Backend = Backend { get, set, remove, keys, notify: |_| () };
 
 thread_local! {
     static ITEMS: RefCell<BTreeMap<(Area, String), String>> = RefCell::default();
@@ -31,18 +33,18 @@ pub(crate) fn keys(area: Area) -> Vec<String> {
     })
 }
 
-pub(super) fn notify(_key: &str) {}
-
 /// Sets whether every write is rejected.
+#[cfg(test)]
 pub(crate) fn set_full(is_full: bool) {
     IS_FULL.set(is_full);
 }
 
 /// Runs `action` in a tab that has nothing in memory and whose writes succeed.
+#[cfg(test)]
 pub(crate) fn in_other_tab<T>(action: impl FnOnce() -> T) -> T {
-    let (unsaved, was_full) = (UNSAVED.take(), IS_FULL.replace(false));
+    let (unsaved, was_full) = (super::UNSAVED.take(), IS_FULL.replace(false));
     let result = action();
-    UNSAVED.set(unsaved);
+    super::UNSAVED.set(unsaved);
     IS_FULL.set(was_full);
     result
 }

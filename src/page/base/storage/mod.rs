@@ -4,22 +4,31 @@
 //! A value that browser storage rejects stays in memory, where reads find it, and is written again
 //! after every later change. A value that another tab has changed is merged, or both are kept.
 
-#[cfg(target_arch = "wasm32")]
-mod browser;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod in_memory;
 #[cfg(test)]
-#[cfg(not(target_arch = "wasm32"))]
 mod tests;
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
-#[cfg(target_arch = "wasm32")]
-use browser as backend;
-#[cfg(target_arch = "wasm32")]
-pub(crate) use browser::{Watcher, watch};
-#[cfg(not(target_arch = "wasm32"))]
-use in_memory as backend;
+/// Where values are stored.
+pub(crate) struct Backend {
+    pub get: fn(Area, &str) -> Option<String>,
+    /// Returns false if it rejects the value.
+    pub set: fn(Area, &str, &str) -> bool,
+    pub remove: fn(Area, &str),
+    pub keys: fn(Area) -> Vec<String>,
+    /// Announces the change of a key to the components of this tab.
+    pub notify: fn(&str),
+}
+
+/// Replaces the memory that stores values until the page has started.
+pub(crate) fn install(backend: &'static Backend) {
+    BACKEND.set(backend);
+}
+
+fn backend() -> &'static Backend {
+    BACKEND.get()
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Area {
@@ -72,6 +81,7 @@ struct Unsaved {
 }
 
 thread_local! {
+    static BACKEND: Cell<&'static Backend> = const { Cell::new(&in_memory::BACKEND) };
     static UNSAVED: RefCell<Vec<Unsaved>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -83,15 +93,15 @@ impl Unsaved {
     /// Writes the value without overwriting another tab's change, or keeps it in memory.
     fn save(mut self) {
         let area = self.kind.area;
-        let stored = backend::get(area, &self.key);
+        let stored = (backend().get)(area, &self.key);
         let theirs = stored.as_ref().filter(|theirs| stored != self.base && **theirs != self.value);
         match theirs.map(|theirs| (self.kind.merge)(&self.value, theirs)) {
             None => self.base = stored,
             Some(Some(merged)) => (self.base, self.value) = (stored, merged),
             Some(None) => (self.base, self.key) = (None, free_key(area, &self.key)),
         }
-        backend::notify(&self.key);
-        if !backend::set(area, &self.key, &self.value) {
+        (backend().notify)(&self.key);
+        if !(backend().set)(area, &self.key, &self.value) {
             UNSAVED.with_borrow_mut(|all| all.push(self));
         }
     }
@@ -109,12 +119,12 @@ fn take_unsaved(area: Area, key: &str) -> Option<Unsaved> {
 }
 
 pub(crate) fn read(area: Area, key: &str) -> Option<String> {
-    with_unsaved(area, key, |unsaved| unsaved.value.clone()).or_else(|| backend::get(area, key))
+    with_unsaved(area, key, |unsaved| unsaved.value.clone()).or_else(|| (backend().get)(area, key))
 }
 
 /// Returns the keys that start with `prefix`, in no particular order.
 pub(crate) fn keys(area: Area, prefix: &str) -> Vec<String> {
-    let mut keys = backend::keys(area);
+    let mut keys = (backend().keys)(area);
     UNSAVED.with_borrow(|all| {
         for unsaved in all {
             if unsaved.kind.area == area && !keys.contains(&unsaved.key) {
@@ -143,12 +153,12 @@ pub(crate) fn free_key(area: Area, key: &str) -> String {
 
 /// Stores a value that is based on the current one. Returns whether browser storage accepted it.
 pub(crate) fn write(kind: &'static Kind, key: &str, value: &str) -> bool {
-    put(kind, key, backend::get(kind.area, key), value, true)
+    put(kind, key, (backend().get)(kind.area, key), value, true)
 }
 
 /// Like [`write`], for a value that needs no warning if it is not saved.
 pub(crate) fn write_quietly(kind: &'static Kind, key: &str, value: &str) -> bool {
-    put(kind, key, backend::get(kind.area, key), value, false)
+    put(kind, key, (backend().get)(kind.area, key), value, false)
 }
 
 /// Like [`write`], for a value that is based on `base`, which was read earlier.
@@ -165,16 +175,23 @@ fn put(kind: &'static Kind, key: &str, base: Option<String>, value: &str, warns:
 
 /// Stores bookkeeping that holds no user data, if there is room for it.
 pub(crate) fn write_marker(area: Area, key: &str, value: &str) {
-    backend::set(area, key, value);
+    (backend().set)(area, key, value);
 }
 
 /// Removes a value. If it was unsaved, a value that another tab has stored since then remains.
 pub(crate) fn remove(area: Area, key: &str) {
-    if take_unsaved(area, key).is_none_or(|unsaved| unsaved.base == backend::get(area, key)) {
-        backend::remove(area, key);
+    if take_unsaved(area, key).is_none_or(|unsaved| unsaved.base == (backend().get)(area, key)) {
+        (backend().remove)(area, key);
     }
-    backend::notify(key);
+    (backend().notify)(key);
     retry();
+}
+
+/// Removes a value, unless another tab has changed it from `value`.
+pub(crate) fn remove_if_unchanged(area: Area, key: &str, value: &str) {
+    if read(area, key).as_deref() == Some(value) {
+        remove(area, key);
+    }
 }
 
 /// Tries again to write the unsaved values.

@@ -72,7 +72,6 @@ pub(crate) fn is_vertical(size: (f64, f64)) -> bool {
 }
 
 /// Returns the font size of a token's label: the largest that fits, but no less than `least_px`.
-#[cfg(target_arch = "wasm32")]
 pub(crate) fn label_px(label: &str, token: Rect, least_px: f64) -> f64 {
     let fitting = ((token.w - 8.0) / width(label, 1.04)).floor();
     (token.h * 0.36).round().min(fitting).max(least_px)

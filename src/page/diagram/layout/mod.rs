@@ -28,7 +28,6 @@ mod wire;
 
 pub(crate) use boxes::Area;
 pub(crate) use controls::Slot;
-#[cfg(target_arch = "wasm32")]
 pub(crate) use metrics::label_px;
 pub(crate) use metrics::{Detail, Metrics, Spacing, is_vertical};
 pub(crate) use passed::{lit_wire, passed_tokens};

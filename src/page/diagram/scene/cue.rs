@@ -488,7 +488,6 @@ impl Cue {
 }
 
 /// Returns the subject of a step's callout.
-#[cfg(target_arch = "wasm32")]
 pub(crate) fn callout_subject(
     scenario: &Scenario,
     stop: Stop,
@@ -512,7 +511,6 @@ pub(crate) fn named_subjects<'a>(
 }
 
 /// Returns the first message that a text names, or else its first queue or client.
-#[cfg(target_arch = "wasm32")]
 pub(crate) fn named_subject(text: &str, world: &World, topic: Option<TopicId>) -> Option<Subject> {
     named_subjects(text, world, topic).min_by_key(|subject| !matches!(subject, Subject::Message(_)))
 }

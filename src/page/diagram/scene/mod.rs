@@ -47,7 +47,6 @@ pub(crate) use caches::Cache;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(crate) use cue::named_subjects;
 pub(crate) use cue::{Callout, ChartCue, Cue, Parts, PlaygroundCue, Target};
-#[cfg(target_arch = "wasm32")]
 pub(crate) use cue::{callout_subject, named_subject};
 pub(crate) use extent::Extent;
 pub(crate) use flag::Flag;

@@ -15,7 +15,6 @@ use super::commentary::Commentary;
 use super::{Effect, Player, Viewpoint};
 use crate::base::history::Version;
 use crate::playground::{Challenge, Control, Experiment, ManualRun, Notice, Present, Task, Why};
-#[cfg(target_arch = "wasm32")]
 pub(crate) use report::Redraw;
 
 pub(crate) struct Controller {

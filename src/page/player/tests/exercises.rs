@@ -36,7 +36,7 @@ struct Learner {
 impl Learner {
     fn of(id: &str, source: &str) -> Self {
         let lesson = Rc::new(Scenario::read(id, source).unwrap());
-        let player = Player::with_real_time(Rc::clone(&lesson), || 0.0);
+        let player = Player::new(Rc::clone(&lesson), || 0.0);
         Self { exercise: Exercise::new(source.into()), lesson, player }
     }
 

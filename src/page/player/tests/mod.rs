@@ -36,7 +36,7 @@ const VIEWER: Viewer = Viewer { lang: Lang::En, selection: [None; 2] };
 /// Returns a player on a machine that is so fast that no time slice ends.
 fn player(scenario: Rc<Scenario>) -> Player {
     install_rows();
-    Player::with_real_time(scenario, || 0.0)
+    Player::new(scenario, || 0.0)
 }
 
 /// Returns the command of a statement about the playground's shop.

@@ -19,7 +19,7 @@ fn slow_time() -> f64 {
 
 fn slow_tab() -> Tab {
     let scenario = Tab::lesson(LESSON).player.scenario().clone();
-    Tab::of(Player::with_real_time(scenario, slow_time))
+    Tab::of(Player::new(scenario, slow_time))
 }
 
 fn hash_at(at_ms: i64) -> u64 {

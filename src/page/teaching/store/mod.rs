@@ -46,10 +46,3 @@ pub(crate) fn add_track(text: &str) -> String {
 pub(crate) fn change_track(key: &str, base: &str, text: &str) {
     storage::replace(&TRACK, key, base, text);
 }
-
-/// Deletes a track or unreadable results, unless another tab has changed their `text`.
-pub(crate) fn delete(key: &str, text: &str) {
-    if storage::read(Shared, key).as_deref() == Some(text) {
-        storage::remove(Shared, key);
-    }
-}

@@ -1,13 +1,6 @@
 use super::*;
 use crate::base::storage::in_memory::{get, in_other_tab, set, set_full};
 
-const LESSON: &str = "05-1-poison-message";
-const OTHER_LESSON: &str = "05-2-max-reconsume";
-
-fn answered(id: &str) -> String {
-    format!("lesson {id} started\nanswer 1 correct\n")
-}
-
 fn listed() -> Vec<String> {
     track_texts().into_iter().map(|(_, text)| text).collect()
 }
@@ -36,8 +29,8 @@ fn a_track_that_another_tab_has_changed_is_neither_overwritten_nor_deleted() {
     let key = add_track("base");
     in_other_tab(|| change_track(&key, "base", "theirs"));
     change_track(&key, "base", "ours");
-    delete(&key, "base");
+    storage::remove_if_unchanged(storage::Area::Shared, &key, "base");
     assert_eq!(listed(), ["theirs", "ours"]);
-    delete(&key, "theirs");
+    storage::remove_if_unchanged(storage::Area::Shared, &key, "theirs");
     assert_eq!(listed(), ["ours"]);
 }

@@ -4,7 +4,7 @@
 //! title may be left out. A track that does not fit there travels in a file beside the page, which
 //! the parameter names.
 
-use lockstep_scenario::Text;
+use lockstep_scenario::{Text, without_notes};
 use lockstep_sim::base::hash::StableHasher;
 
 use super::link::LinkError;
@@ -13,7 +13,6 @@ use crate::i18n::Locale;
 use crate::lesson::format::{canonical, find_lesson};
 use crate::lesson::scenario::lang;
 use crate::playground::Challenge;
-use crate::teaching::paragraphs::without_notes;
 
 pub(crate) const SEPARATOR: char = '~';
 const ITEM_SEPARATOR: &str = "-";
@@ -59,12 +58,29 @@ impl Track {
         Delivery::File { name, text }
     }
 
-    /// Whether a link to the track or its file would contain speaker notes.
+    /// Returns the track that others may see: without speaker notes and comments. A built-in track
+    /// travels by its id, so it stays as it is.
+    pub(crate) fn without_notes(&self) -> Self {
+        if self.is_built_in() {
+            return self.clone();
+        }
+
+        let public = |item: &Item| Item {
+            content: public_content(&item.content),
+            notes: Vec::new(),
+            comments: Vec::new(),
+            ..item.clone()
+        };
+        Self {
+            title: self.title.clone(),
+            items: self.items.iter().map(public).collect(),
+            comments: Vec::new(),
+        }
+    }
+
+    /// Whether the track has speaker notes or comments of its teacher.
     pub(crate) fn has_notes(&self) -> bool {
-        self.items.iter().any(|item| {
-            !item.notes.is_empty()
-                || own_source(&item.content).is_some_and(|source| without_notes(source).is_some())
-        })
+        *self != self.without_notes()
     }
 }
 
@@ -81,14 +97,13 @@ fn own_source(content: &Content) -> Option<&str> {
 }
 
 fn shared_content(item: &Item) -> Option<Content> {
-    if !item.content.is_lesson() && item.challenge().is_none() {
-        return None;
-    }
+    (item.content.is_lesson() || item.challenge().is_some()).then(|| public_content(&item.content))
+}
 
-    match own_source(&item.content).and_then(without_notes) {
-        Some(source) => Content::own(&source).ok(),
-        None => Some(item.content.clone()),
-    }
+fn public_content(content: &Content) -> Content {
+    let stripped = own_source(content).and_then(without_notes);
+    // Neither a note nor a comment makes a source valid.
+    stripped.and_then(|source| Content::own(&source).ok()).unwrap_or_else(|| content.clone())
 }
 
 /// Returns the name of a built-in lesson or challenge in a list.

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::base::message::MessageState;
 use crate::diagram::label_text::LabelText;
 use crate::diagram::svg::{subject_id, subject_of};
@@ -72,7 +73,7 @@ fn List(props: &Props) -> Html {
             .target_dyn_into::<web_sys::Element>()
             .and_then(|t| t.get_attribute("data-subject"));
         if let Some(subject) = id.and_then(|id| subject_of(&id)) {
-            on.emit(Msg::Select(Some(subject)));
+            on.emit(Msg::Run(RunMsg::Select(Some(subject))));
         }
     });
     let menu = use_callback(on.clone(), |event: MouseEvent, on| asked(&event, on));
@@ -239,7 +240,7 @@ fn dead_letters(view: &DiagramView, text: LabelText) -> Html {
 /// Renders a collapsed topic as a button that shows its queues.
 fn folded(topic: &FoldedView, text: LabelText, on: &Callback<Msg>) -> Html {
     let (on, id) = (on.clone(), topic.id);
-    let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::ChooseTopic(id)));
+    let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::Run(RunMsg::ChooseTopic(id))));
     let words = format!("{}: {}", topic.name, fold_note(topic, text));
     html! { <li key={&*topic.name}><button {onclick}>{ words }</button></li> }
 }

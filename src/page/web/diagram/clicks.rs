@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::diagram::keyboard::{Arrow, moved};
 use crate::diagram::scene::Scene;
 use crate::web::screens::actions::on_thing;
@@ -64,7 +65,7 @@ pub(crate) fn select(
         Some(ActionTarget::Subject(subject)) => Some(subject),
         _ => None,
     };
-    on.emit(Msg::Select(subject));
+    on.emit(Msg::Run(RunMsg::Select(subject)));
     send.emit(Request::ShowCard(target.map(|target| (target, side))));
 }
 
@@ -81,7 +82,7 @@ pub(super) fn select_by_arrow(
         // Keep the global arrow-key shortcuts from stepping through the run.
         event.prevent_default();
         if let Some(subject) = moved(&scene.diagram, frame.selection, arrow) {
-            on.emit(Msg::Select(Some(subject)));
+            on.emit(Msg::Run(RunMsg::Select(Some(subject))));
         }
     }
 }
@@ -106,13 +107,15 @@ impl WorkbenchHandlers {
         let send = on.clone();
         let zoom = Callback::from(move |event: MouseEvent| {
             if let Some(subject) = subject_at(&event) {
-                send.emit(Msg::Zoom(subject));
+                send.emit(Msg::Run(RunMsg::Zoom(subject)));
             }
         });
 
         Self {
-            onpointerover: Some(on.reform(|event: PointerEvent| Msg::Hover(subject_at(&event)))),
-            onpointerleave: Some(on.reform(|_| Msg::Hover(None))),
+            onpointerover: Some(
+                on.reform(|event: PointerEvent| Msg::Run(RunMsg::Hover(subject_at(&event)))),
+            ),
+            onpointerleave: Some(on.reform(|_| Msg::Run(RunMsg::Hover(None)))),
             ondblclick: Some(zoom),
         }
     }

@@ -9,12 +9,12 @@ use yew::prelude::*;
 
 use super::component::Props;
 use super::drawing::{draw, topic, viewport};
-use crate::app::focus_view::context::FocusView;
 use crate::app::frame::Frame;
 use crate::diagram::motion::Drawing;
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::{Cue, Invitation, Target, inside};
 use crate::lesson::stops::Stop;
+use crate::web::context::FocusView;
 
 pub(super) struct Content {
     pub outline: Rc<Outline>,

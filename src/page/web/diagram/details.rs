@@ -10,12 +10,14 @@ use yew::prelude::*;
 
 use super::lifecycle::LifecycleStrip;
 use super::look_inside::OpenButton;
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::diagram::scene::Node;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::LiveText;
+use crate::web::context::use_focus_view;
 use crate::web::platform::embed::is_embedded;
 use crate::web::screens::actions::TargetActions;
 use crate::web::screens::playground::CardActions;
@@ -57,7 +59,7 @@ pub(crate) fn Details(Props { frame, subject, beside, has_panel, on }: &Props) -
     let close = if *has_panel {
         view.on(Request::ShowCard(None))
     } else {
-        on.reform(|()| Msg::Select(None))
+        on.reform(|()| Msg::Run(RunMsg::Select(None)))
     };
     html! {
         <section class="details" {style} aria-live="polite">

@@ -8,8 +8,10 @@ use yew::prelude::*;
 use super::clicks::{WorkbenchHandlers, is_enter_on_diagram, select, select_by_arrow, use_clicks};
 use super::component::Props;
 use super::content::Content;
-use crate::app::focus_view::context::{FocusView, Request};
+use crate::app::focus_view::context::Request;
+use crate::app::msg::PanelMsg;
 use crate::app::msg::{Msg, Tab};
+use crate::web::context::FocusView;
 use crate::web::screens::actions;
 use crate::web::widgets::focus;
 use crate::web::widgets::keys::on_escape;
@@ -62,7 +64,7 @@ pub(super) fn use_handlers(
         use_callback(inputs, |target: Option<ActionTarget>, (on, send, side, opens_why)| {
             select(target, *side, on, send);
             if *opens_why && matches!(target, Some(ActionTarget::Subject(_))) {
-                on.emit(Msg::OpenTab(Tab::Why));
+                on.emit(Msg::Panel(PanelMsg::OpenTab(Tab::Why)));
             }
         });
     let workbench = use_memo(is_workbench.then(|| on.clone()), |on| {
@@ -75,7 +77,7 @@ pub(super) fn use_handlers(
         use_callback(inputs, move |event: KeyboardEvent, (on, frame, drawing, is_workbench)| {
             if *is_workbench && frame.selection.is_some() && is_enter_on_diagram(&event) {
                 event.prevent_default();
-                return on.emit(Msg::OpenTab(Tab::Why));
+                return on.emit(Msg::Panel(PanelMsg::OpenTab(Tab::Why)));
             }
 
             // Without a selection, left and right move through the run.

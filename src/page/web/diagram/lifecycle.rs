@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::{PlaybackMsg, RunMsg};
 use crate::base::message::MessageState;
 use crate::diagram::scene::inside::InsideText;
 use crate::diagram::scene::named;
@@ -91,7 +92,9 @@ pub(crate) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
                 seen.iter().rfind(|other| other.from_ms == visit.from_ms) != Some(&visit);
             let event = visit.event.filter(|_| is_passing);
             on.reform(move |_: MouseEvent| {
-                event.map_or(Msg::SeekTime(visit.from_ms), Msg::SeekEvent)
+                event.map_or(Msg::Playback(PlaybackMsg::SeekTime(visit.from_ms)), |value| {
+                    Msg::Run(RunMsg::SeekEvent(value))
+                })
             })
         });
         Some(html! {

@@ -5,11 +5,12 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::diagram::layout::{Anchor, Area as _, Picture, Shape};
 use crate::diagram::scene::inside::InsideText;
 use crate::i18n::Locale;
 use crate::i18n::focus_view::{FocusText, SceneText};
+use crate::web::context::use_focus_view;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 

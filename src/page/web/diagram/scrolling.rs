@@ -8,6 +8,7 @@ use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 
 /// The diagram renders again whenever it has scrolled by this much.
 pub(super) const STEP: i32 = 16;
@@ -62,7 +63,7 @@ pub(super) fn use_size(host: &NodeRef, on: &Callback<Msg>) {
         let element = host.cast::<Element>();
         let report = move |element: &Element| {
             let (width, height) = (element.client_width(), element.client_height());
-            on.emit(Msg::Resized(width.max(0) as u32, height.max(0) as u32));
+            on.emit(Msg::Run(RunMsg::Resized(width.max(0) as u32, height.max(0) as u32)));
         };
         let watched = element.clone();
         let changed = Closure::<dyn FnMut()>::new(move || {

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::diagram::scene::{Choice, Tab};
 use crate::diagram::text::DiagramText;
 
@@ -18,9 +19,9 @@ pub(crate) fn tabs(
         let onclick = move |_: MouseEvent| {
             // Choosing a group resets the topic, so it comes first.
             if let Some(group) = group {
-                on.emit(Msg::ChooseGroup(group.index()));
+                on.emit(Msg::Run(RunMsg::ChooseGroup(group.index())));
             }
-            on.emit(Msg::ChooseTopic(topic));
+            on.emit(Msg::Run(RunMsg::ChooseTopic(topic)));
         };
         let faults = text.faults(tab.faults);
 

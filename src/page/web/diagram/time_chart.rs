@@ -8,13 +8,13 @@ use yew::prelude::*;
 
 use super::drawing::{topic, viewport};
 use super::shapes;
-use crate::app::focus_view::context::use_focus_view;
 use crate::app::frame::Frame;
 use crate::diagram::layout::Picture;
 use crate::diagram::outline::Outline;
 use crate::diagram::scene::Cue;
 use crate::diagram::svg::num;
 use crate::diagram::time_chart::{ChartSource, TimeChart};
+use crate::web::context::use_focus_view;
 
 #[derive(Properties)]
 pub(super) struct Props {

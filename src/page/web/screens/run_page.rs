@@ -5,13 +5,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::app::focus_view::context::use_focus_view;
 use crate::app::frame::Frame;
 use crate::app::msg::{Msg, Tab};
-use crate::app::playground::context::use_playground;
-use crate::app::setup::context::use_setup;
 use crate::diagram::scene::PlaygroundCue;
 use crate::lesson::stops::Stop;
+use crate::web::context::use_focus_view;
+use crate::web::context::use_playground;
+use crate::web::context::use_setup;
 use crate::web::diagram::Diagram;
 use crate::web::screens::code::use_has_code;
 use crate::web::screens::lesson;

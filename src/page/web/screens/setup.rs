@@ -7,12 +7,14 @@ use lockstep_scenario::{RUN_EXTENSION_MS, extend_run};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::app::focus_view::context::use_focus_view;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::setup::context::{Request, use_setup};
+use crate::app::msg::PlaybackMsg;
+use crate::app::setup::context::Request;
 use crate::i18n::setup::SetupText;
 use crate::i18n::{Locale, span};
+use crate::web::context::use_focus_view;
+use crate::web::context::use_setup;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, sized};
 use crate::web::widgets::keys::is_typing;
@@ -67,7 +69,7 @@ pub(crate) fn RunEnd(props: &Props) -> Html {
         move |_: MouseEvent| {
             if let Ok(longer) = extend_run(frame.text(), frame.until_ms + RUN_EXTENSION_MS) {
                 send.emit(Request::Continue(longer.into()));
-                on.emit(Msg::Play);
+                on.emit(Msg::Playback(PlaybackMsg::Play));
             }
         }
     };

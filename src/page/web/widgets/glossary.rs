@@ -12,6 +12,7 @@ use super::focus;
 use super::screen_terms::ScreenTerms;
 use super::token::sample;
 use crate::app::msg::Msg;
+use crate::app::msg::{OpenMsg, PanelMsg};
 use crate::base::message::MessageState;
 use crate::i18n::Locale;
 use crate::i18n::glossary::{GlossaryText, Piece, Shape, TERMS, Term, pieces};
@@ -212,10 +213,10 @@ fn lesson_link(term: &Term, reader: &Reader, card: Option<&AttrValue>) -> Html {
     let (on, id, in_dialog) = (on.clone(), place.lesson.id, card.is_none());
     let onclick = Callback::from(move |_: MouseEvent| {
         if in_dialog {
-            on.emit(Msg::ToggleHelp);
+            on.emit(Msg::Panel(PanelMsg::ToggleHelp));
         }
         focus::panel();
-        on.emit(Msg::OpenScenario(id.into()));
+        on.emit(Msg::Open(OpenMsg::Lesson(id.into())));
     });
     html! {
         <button key="taught" class="link small" popovertarget={card.cloned()} popovertargetaction={card.map(|_| "hide")} {onclick}>

@@ -10,13 +10,15 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::app::focus_view::context::{FocusView, Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
+use crate::app::msg::{CompareMsg, PanelMsg, PlaybackMsg, RunMsg, SettingMsg};
 use crate::app::msg::{Msg, Tab};
-use crate::app::setup::context::use_setup;
-use crate::app::teaching::context::use_teaching;
 use crate::lesson::scenes::{SCENES, Welcome};
 use crate::player::StepSize;
+use crate::web::context::use_setup;
+use crate::web::context::use_teaching;
+use crate::web::context::{FocusView, use_focus_view};
 use crate::web::diagram::{CARD_BUTTON, select};
 use crate::web::screens::actions::by_key;
 use crate::web::screens::lesson::answering::answer_by_key;
@@ -82,10 +84,10 @@ pub(crate) fn Keys(props: &Props) -> Html {
                 }
                 let asks_menu =
                     event.key() == "ContextMenu" || (event.key() == "F10" && event.shift_key());
-                if asks_menu && frame.hands.is_none() {
+                if asks_menu && frame.action_menu.is_none() {
                     if let Some(action_menu) = by_key(target.as_ref(), &frame) {
                         event.prevent_default();
-                        on.emit(Msg::Hands(Some(action_menu)));
+                        on.emit(Msg::Run(RunMsg::ShowActions(Some(action_menu))));
                     }
                     return;
                 }
@@ -227,7 +229,7 @@ fn card_key(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<ActionTarget> {
 /// Whether the key is Escape while a card is the topmost layer of the workbench. The diagram does the
 /// same with it while it has the focus.
 fn closes_card(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> bool {
-    let is_covered = has_dialog(frame) || frame.hands.is_some() || is_popover_open();
+    let is_covered = has_dialog(frame) || frame.action_menu.is_some() || is_popover_open();
     event.key() == "Escape" && view.is_workbench && view.card.is_some() && !is_covered
 }
 
@@ -241,7 +243,7 @@ fn request_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option
     match event.key().as_str() {
         "Escape" if view.shows_code => {
             let is_covered =
-                is_popover_open() || frame.hands.is_some() || frame.selection.is_some();
+                is_popover_open() || frame.action_menu.is_some() || frame.selection.is_some();
             (!is_covered).then_some(Request::ShowCode(false))
         }
         // Clickers send B to blank the screen, and it is an answer to some questions.
@@ -264,7 +266,7 @@ fn request_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option
 fn message(event: &KeyboardEvent, frame: &Rc<Frame>, is_focus_view: bool) -> Option<Msg> {
     if event.ctrl_key() || event.meta_key() {
         let undoes = event.key().eq_ignore_ascii_case("z") && !event.shift_key();
-        return undoes.then(|| for_focused_run(frame, Msg::TakeBack));
+        return undoes.then(|| for_focused_run(frame, Msg::Run(RunMsg::Undo)));
     }
     let size = match (event.shift_key(), event.alt_key()) {
         (true, _) => StepSize::Decision,
@@ -273,40 +275,40 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>, is_focus_view: bool) -> Opt
     };
     let key = event.key();
     match key.as_str() {
-        "ArrowRight" => return Some(Msg::StepForward(size)),
-        "ArrowLeft" => return Some(Msg::StepBack(size)),
+        "ArrowRight" => return Some(Msg::Playback(PlaybackMsg::StepForward(size))),
+        "ArrowLeft" => return Some(Msg::Playback(PlaybackMsg::StepBack(size))),
         _ if event.alt_key() => return None,
         _ => {}
     }
     Some(match key.as_str() {
-        " " if !presses(event) => Msg::Toggle,
-        "Home" => Msg::SeekEvent(0),
-        "End" => Msg::SeekTime(frame.until_ms),
-        "n" | "N" => Msg::NextDue,
-        "[" => Msg::StepBack(StepSize::LessonStep),
-        "]" => Msg::StepForward(StepSize::LessonStep),
-        "m" | "M" => Msg::Bookmark,
-        "," | "<" => Msg::SeekBookmark(false),
-        "." | ">" => Msg::SeekBookmark(true),
+        " " if !presses(event) => Msg::Playback(PlaybackMsg::Toggle),
+        "Home" => Msg::Run(RunMsg::SeekEvent(0)),
+        "End" => Msg::Playback(PlaybackMsg::SeekTime(frame.until_ms)),
+        "n" | "N" => Msg::Playback(PlaybackMsg::NextDue),
+        "[" => Msg::Playback(PlaybackMsg::StepBack(StepSize::LessonStep)),
+        "]" => Msg::Playback(PlaybackMsg::StepForward(StepSize::LessonStep)),
+        "m" | "M" => Msg::Playback(PlaybackMsg::Bookmark),
+        "," | "<" => Msg::Playback(PlaybackMsg::SeekBookmark(false)),
+        "." | ">" => Msg::Playback(PlaybackMsg::SeekBookmark(true)),
         // A digit that was meant as an answer must not open the workbench.
         "1" | "2" | "3" | "4" | "5" | "6" if is_focus_view => return None,
-        "1" => Msg::OpenTab(Tab::Lesson),
-        "2" | "w" | "W" => Msg::OpenTab(Tab::Why),
-        "3" => Msg::OpenTab(Tab::Inspect),
-        "4" => Msg::OpenTab(Tab::Log),
-        "5" => Msg::OpenTab(Tab::Charts),
-        "6" => Msg::OpenTab(Tab::Scenario),
+        "1" => Msg::Panel(PanelMsg::OpenTab(Tab::Lesson)),
+        "2" | "w" | "W" => Msg::Panel(PanelMsg::OpenTab(Tab::Why)),
+        "3" => Msg::Panel(PanelMsg::OpenTab(Tab::Inspect)),
+        "4" => Msg::Panel(PanelMsg::OpenTab(Tab::Log)),
+        "5" => Msg::Panel(PanelMsg::OpenTab(Tab::Charts)),
+        "6" => Msg::Panel(PanelMsg::OpenTab(Tab::Scenario)),
         "g" | "G" if frame.diagram.groups.len() > 1 => {
             let chosen = frame.diagram.group.as_ref().map_or(0, |group| group.index);
-            Msg::ChooseGroup((chosen + 1) % frame.diagram.groups.len())
+            Msg::Run(RunMsg::ChooseGroup((chosen + 1) % frame.diagram.groups.len()))
         }
-        "l" | "L" => Msg::ToggleLegend,
-        "z" | "Z" => for_focused_run(frame, Msg::Zoom(frame.focused().selection?)),
-        "c" | "C" if frame.pair.is_some() => Msg::EndCompare,
-        "c" | "C" => Msg::ToggleCompare,
-        "p" | "P" => Msg::Present(!frame.presenting),
-        "/" if !frame.picker_open => Msg::TogglePicker,
-        "?" => Msg::ToggleHelp,
+        "l" | "L" => Msg::Setting(SettingMsg::ToggleLegend),
+        "z" | "Z" => for_focused_run(frame, Msg::Run(RunMsg::Zoom(frame.focused().selection?))),
+        "c" | "C" if frame.pair.is_some() => Msg::Compare(CompareMsg::End),
+        "c" | "C" => Msg::Panel(PanelMsg::ToggleCompare),
+        "p" | "P" => Msg::Panel(PanelMsg::Present(!frame.presenting)),
+        "/" if !frame.picker_open => Msg::Panel(PanelMsg::TogglePicker),
+        "?" => Msg::Panel(PanelMsg::ToggleHelp),
         "Escape" => escape(frame, is_focus_view)?,
         _ => return None,
     })
@@ -316,14 +318,18 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>, is_focus_view: bool) -> Opt
 fn escape(frame: &Frame, is_focus_view: bool) -> Option<Msg> {
     Some(match () {
         // The browser closes native popovers and dialogs itself.
-        () if is_popover_open() || frame.hands.is_some() => return None,
-        () if frame.help_open => Msg::ToggleHelp,
+        () if is_popover_open() || frame.action_menu.is_some() => return None,
+        () if frame.help_open => Msg::Panel(PanelMsg::ToggleHelp),
         () if frame.picker_open || frame.compare_open => return None,
-        () if is_focus_view && frame.selection.is_some() => Msg::Select(None),
-        () if !is_focus_view && frame.panel_open && frame.has_drawer() => Msg::SetPanel(false),
-        () if frame.presenting => Msg::Present(false),
-        () if frame.zoom.is_some() => Msg::Unzoom,
-        () if frame.selection.is_some() || frame.told.is_some() => Msg::Select(None),
+        () if is_focus_view && frame.selection.is_some() => Msg::Run(RunMsg::Select(None)),
+        () if !is_focus_view && frame.panel_open && frame.has_drawer() => {
+            Msg::Panel(PanelMsg::SetPanel(false))
+        }
+        () if frame.presenting => Msg::Panel(PanelMsg::Present(false)),
+        () if frame.zoom.is_some() => Msg::Panel(PanelMsg::Unzoom),
+        () if frame.selection.is_some() || frame.violation.is_some() => {
+            Msg::Run(RunMsg::Select(None))
+        }
         () => return None,
     })
 }
@@ -331,7 +337,7 @@ fn escape(frame: &Frame, is_focus_view: bool) -> Option<Msg> {
 /// Addresses a message to the run that the panel shows.
 fn for_focused_run(frame: &Rc<Frame>, msg: Msg) -> Msg {
     match frame.focused().side {
-        Some(Side::Second) => Msg::InSecond(Box::new(msg)),
+        Some(Side::Second) => msg.for_second_run(),
         _ => msg,
     }
 }
@@ -342,10 +348,10 @@ pub(crate) fn Legend(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = KeysText(frame.locale);
     let dialog = use_dialog(frame.help_open);
-    let oncancel = use_cancel(on, Msg::ToggleHelp);
+    let oncancel = use_cancel(on, Msg::Panel(PanelMsg::ToggleHelp));
     let close = {
         let on = on.clone();
-        Callback::from(move |_: MouseEvent| on.emit(Msg::ToggleHelp))
+        Callback::from(move |_: MouseEvent| on.emit(Msg::Panel(PanelMsg::ToggleHelp)))
     };
     let is_focus_view = !use_focus_view().is_workbench;
     let workbench_keys = ["Alt ←", "[", "M", ",", "+", "Z", "L", "F8", "Ctrl Enter"];

@@ -8,15 +8,17 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::app::focus_view::context::FocusView;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::playground::context::Playground;
+use crate::app::msg::{PanelMsg, RunMsg};
+use crate::app::share::Shared;
 use crate::base::deferred::Deferred;
 use crate::diagram::layout::{Picture, install_rows};
 use crate::diagram::scene::Scene;
 use crate::i18n::Locale;
 use crate::lesson::stops::Stop;
+use crate::web::context::FocusView;
+use crate::web::context::Playground;
 use crate::web::diagram::{AccessibleList, Overlay, marks, motion_line};
 use crate::web::platform::panic::PanicText;
 use crate::web::screens::actions::{ActionsDialog, LastActionNote};
@@ -36,7 +38,7 @@ use crate::web::screens::workbench::verdicts::Verdicts;
 use crate::web::widgets::keys::Legend;
 use crate::web::widgets::last_event::install_sentences;
 use crate::web::widgets::offline_text::OfflineText;
-use crate::web::widgets::share::{ShareCard, Shared};
+use crate::web::widgets::share::ShareCard;
 
 /// A callback in a variant addresses the second run of a comparison.
 pub(crate) enum Part<'a> {
@@ -96,9 +98,9 @@ pub(crate) fn is_wanted(frame: &Frame, view: &FocusView) -> bool {
 pub(crate) fn cancel_pending_dialog(frame: &Frame) -> Option<Msg> {
     match () {
         () if RENDER.get().is_some() => None,
-        () if frame.help_open => Some(Msg::ToggleHelp),
-        () if frame.compare_open => Some(Msg::ToggleCompare),
-        () => frame.hands.map(|_| Msg::Hands(None)),
+        () if frame.help_open => Some(Msg::Panel(PanelMsg::ToggleHelp)),
+        () if frame.compare_open => Some(Msg::Panel(PanelMsg::ToggleCompare)),
+        () => frame.action_menu.map(|_| Msg::Run(RunMsg::ShowActions(None))),
     }
 }
 

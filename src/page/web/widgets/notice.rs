@@ -4,6 +4,7 @@ use lockstep_analysis::limits::limit_report;
 use yew::prelude::*;
 
 use crate::app::frame::Frame;
+use crate::app::msg::PanelMsg;
 use crate::app::msg::{Msg, Notice};
 use crate::i18n::compare::CompareText;
 use crate::i18n::limits::LimitsText;
@@ -38,7 +39,7 @@ pub(crate) fn notice(frame: &Frame, on: &Callback<Msg>) -> Html {
         Notice::FileTooLarge(bytes) => text.file_too_large(bytes / 1_000),
     });
     let on = on.clone();
-    let close = Callback::from(move |_: MouseEvent| on.emit(Msg::Dismiss));
+    let close = Callback::from(move |_: MouseEvent| on.emit(Msg::Panel(PanelMsg::DismissNotice)));
     html! {
         <div key="notice" class="notice-region" role="status">
             { for message.map(|message| html! {

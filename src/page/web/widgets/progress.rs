@@ -5,28 +5,9 @@ use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
+use crate::base::progress::{Progress, Task};
 use crate::i18n::Locale;
 use crate::web::widgets::progress_text::ProgressText;
-
-/// A kind of long work.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Task {
-    /// Moving the run to another position.
-    Seek,
-    /// Searching two runs for their first divergence.
-    Compare,
-    /// Evaluating the expectations of the source in the editor.
-    Check,
-}
-
-/// Unfinished work.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Progress {
-    /// What is being done.
-    pub task: Task,
-    /// The completed share.
-    pub percent: u8,
-}
 
 /// Properties of [`TaskProgress`].
 #[derive(PartialEq, Properties)]

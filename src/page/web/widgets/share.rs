@@ -1,6 +1,5 @@
 //! The card that opens after Share: the result of copying the link, the title and the embed code.
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -8,27 +7,16 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, Node};
 use yew::prelude::*;
 
-use crate::app::setup::context::{Request, use_setup};
+use crate::app::setup::context::Request;
+use crate::app::share::Shared;
 use crate::i18n::Locale;
+use crate::web::context::use_setup;
 use crate::web::screens::embed::text::EmbedText;
 use crate::web::screens::presenter::{WorkshopText, is_local};
 use crate::web::widgets::copy::{CopyButton, ManualCopy};
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::shell_text::Shell;
-
-/// The result of one click on Share.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Shared {
-    pub link: AttrValue,
-    pub embed_code: AttrValue,
-    /// The title, if the user may change it.
-    pub title: Option<AttrValue>,
-    /// Whether the link is in the clipboard.
-    pub is_copied: bool,
-    /// Another screen mounts the card again, and must not reopen it.
-    pub was_shown: Cell<bool>,
-}
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -48,14 +36,14 @@ pub(crate) fn ShareCard(props: &Props) -> Html {
         move || drop(listener)
     });
     let send = use_setup().send;
-    let typed = use_state_eq(|| shared.title.clone().unwrap_or_default());
+    let typed = use_state_eq(|| AttrValue::from(shared.title.clone().unwrap_or_default()));
     let oninput = {
         let typed = typed.setter();
         move |event: InputEvent| {
             typed.set(event.target_unchecked_into::<HtmlInputElement>().value().into())
         }
     };
-    let is_changed = !typed.trim().is_empty() && Some(&*typed) != shared.title.as_ref();
+    let is_changed = !typed.trim().is_empty() && Some(&**typed) != shared.title.as_deref();
     let onsubmit = {
         let title = typed.to_string();
         send.reform(move |event: SubmitEvent| {

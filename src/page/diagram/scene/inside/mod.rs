@@ -52,7 +52,6 @@ pub(crate) fn install() {
     PROJECT.install(project);
 }
 
-#[cfg(target_arch = "wasm32")]
 pub(crate) fn is_installed() -> bool {
     PROJECT.get().is_some()
 }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::with_run;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::actions::ManualActionText;
 use crate::i18n::setup::SetupText;
 use crate::web::screens::setup::SetupButton;
@@ -18,7 +19,7 @@ pub(super) fn delay_note(frame: &Frame, draft: &Draft, on: &Callback<Msg>) -> Ht
     let on = on.clone();
     let (label, note, button) = match ungrouped {
         _ if !may_wait => {
-            let onopen = on.reform(|()| Msg::Hands(None));
+            let onopen = on.reform(|()| Msg::Run(RunMsg::ShowActions(None)));
             let button = html! { <SetupButton class="small" label={text.open_setup()} {onopen} /> };
             (
                 ManualActionText(frame.locale).field(Field::Delay),
@@ -28,8 +29,8 @@ pub(super) fn delay_note(frame: &Frame, draft: &Draft, on: &Callback<Msg>) -> Ht
         }
         Some(commands) => {
             let onclick = move |_: MouseEvent| {
-                on.emit(Msg::Hands(None));
-                on.emit(Msg::Do(commands.as_slice().into()));
+                on.emit(Msg::Run(RunMsg::ShowActions(None)));
+                on.emit(Msg::Run(RunMsg::Do(commands.as_slice().into())));
             };
             let button = html! { <button type="button" class="button small" {onclick}>{ text.without_group() }</button> };
             ("", text.group_with_delay().to_owned(), button)

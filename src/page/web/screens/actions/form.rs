@@ -16,6 +16,7 @@ use super::menu::line;
 use super::with_run;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::actions::ManualActionText;
 use crate::i18n::sentence::queue_name;
 use crate::web::widgets::focus;
@@ -69,8 +70,8 @@ pub(crate) fn SendForm(props: &Props) -> Html {
             event.prevent_default();
             match &made {
                 Ok(commands) => {
-                    on.emit(Msg::Hands(None));
-                    on.emit(Msg::Do(commands.as_slice().into()));
+                    on.emit(Msg::Run(RunMsg::ShowActions(None)));
+                    on.emit(Msg::Run(RunMsg::Do(commands.as_slice().into())));
                 }
                 Err(_) => {
                     let form = form.cast::<Element>();

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::Props;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::{PanelMsg, PlaybackMsg, RunMsg};
 use crate::i18n::actions::ManualActionText;
 use crate::i18n::clock;
 use crate::i18n::sentence::Speaker;
@@ -27,15 +28,17 @@ pub(crate) fn LastActionNote(props: &Props) -> Html {
         let on = on.clone();
         let done = frame.done.as_ref().map(|done| Rc::as_ptr(done) as usize);
         use_effect_with(done, move |done| {
-            let timeout = done.map(|_| Timeout::new(DISPLAY_MS, move || on.emit(Msg::Forget)));
+            let timeout = done.map(|_| {
+                Timeout::new(DISPLAY_MS, move || on.emit(Msg::Panel(PanelMsg::DismissAction)))
+            });
             move || drop(timeout)
         });
     }
     let note = frame.done.as_ref().map(|done| {
         let to = if done.side == Side::Second { on_second } else { on }.clone();
-        let back = Callback::from(move |_: MouseEvent| to.emit(Msg::TakeBack));
-        let close = on.reform(|_: MouseEvent| Msg::Forget);
-        let play = on.reform(|_: MouseEvent| Msg::Play);
+        let back = Callback::from(move |_: MouseEvent| to.emit(Msg::Run(RunMsg::Undo)));
+        let close = on.reform(|_: MouseEvent| Msg::Panel(PanelMsg::DismissAction));
+        let play = on.reform(|_: MouseEvent| Msg::Playback(PlaybackMsg::Play));
         // Offer to resume, since the effect shows only during playback, unless the run has ended.
         let can_resume = !frame.playing && frame.now_ms < frame.until_ms;
         html! {

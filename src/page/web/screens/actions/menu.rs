@@ -16,6 +16,7 @@ use yew::prelude::*;
 use super::{group, name, with_run};
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::Locale;
 use crate::i18n::actions::ManualActionText;
 use crate::i18n::sentence::Speaker;
@@ -86,8 +87,8 @@ pub(crate) fn Menu(props: &Props) -> Html {
             let Some(index) = index_at(&event) else { return };
             let mut items = sections.iter().flat_map(|section| &section.items);
             if let Some(item) = items.nth(index) {
-                if !matches!(item.msg, Msg::Hands(_)) {
-                    on.emit(Msg::Hands(None));
+                if !matches!(item.msg, Msg::Run(RunMsg::ShowActions(_))) {
+                    on.emit(Msg::Run(RunMsg::ShowActions(None)));
                 }
                 on.emit(item.msg.clone());
             }
@@ -199,14 +200,14 @@ impl MenuBuilder<'_, '_> {
         Item {
             label: self.speaker().action_label(&action.command),
             line: line(self.run, self.at_ms, &action.command),
-            msg: Msg::Do(Rc::new([action.command.clone()])),
+            msg: Msg::Run(RunMsg::Do(Rc::new([action.command.clone()]))),
         }
     }
 
     /// Returns the item that opens the send form.
     fn send(&self, about: Option<Subject>) -> Item {
         let what = MenuKind::Send(about);
-        let msg = Msg::Hands(Some(ActionMenu::of(what)));
+        let msg = Msg::Run(RunMsg::ShowActions(Some(ActionMenu::of(what))));
         Item {
             label: ManualActionText(self.locale).send_form().to_owned(),
             line: String::new(),
@@ -219,7 +220,7 @@ impl MenuBuilder<'_, '_> {
         let last = self.run.journal.last();
         let what = last.map(|(_, command)| self.speaker().command(command)).unwrap_or_default();
         let label = ManualActionText(self.locale).take_back_what(&what);
-        Item { label, line: String::new(), msg: Msg::TakeBack }
+        Item { label, line: String::new(), msg: Msg::Run(RunMsg::Undo) }
     }
 
     /// Returns the sections for an entity and for the nodes it depends on.

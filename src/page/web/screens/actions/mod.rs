@@ -26,6 +26,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::actions::ManualActionText;
 use crate::i18n::sentence::Speaker;
 use crate::run::actions::{ActionMenu, MenuKind};
@@ -50,30 +51,31 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn ActionsDialog(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
-    let dialog = use_dialog(frame.hands.is_some());
-    use_focus_fallback(frame.hands.is_some());
+    let dialog = use_dialog(frame.action_menu.is_some());
+    use_focus_fallback(frame.action_menu.is_some());
     // The browser applies `autofocus` only when the dialog opens, not when a menu leads to the form.
     use_effect_with(
-        frame.hands.is_some_and(|menu| matches!(menu.what, MenuKind::Send(_))),
+        frame.action_menu.is_some_and(|menu| matches!(menu.what, MenuKind::Send(_))),
         |is_form| {
             if *is_form {
                 focus::first_seen(&[".hands [autofocus]"]);
             }
         },
     );
-    let oncancel = use_cancel(on, Msg::Hands(None));
-    let close = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::Hands(None)));
+    let oncancel = use_cancel(on, Msg::Run(RunMsg::ShowActions(None)));
+    let close =
+        use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::Run(RunMsg::ShowActions(None))));
     // A click on the backdrop targets the dialog element itself.
     let beside = use_callback(on.clone(), |event: MouseEvent, on| {
         let target = event.target_dyn_into::<Element>();
         if target.is_some_and(|target| target.tag_name() == "DIALOG") {
-            on.emit(Msg::Hands(None));
+            on.emit(Msg::Run(RunMsg::ShowActions(None)));
         }
     });
     let oncontextmenu = use_callback((), |event: MouseEvent, ()| event.prevent_default());
     let onkeydown = use_callback((), |event: KeyboardEvent, ()| navigate_menu(&event));
     let text = ManualActionText(frame.locale);
-    let Some(action_menu) = frame.hands else {
+    let Some(action_menu) = frame.action_menu else {
         return html! { <dialog class="hands" ref={dialog} {oncancel} /> };
     };
     let (of, on) = match (action_menu.side, &frame.pair) {

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::diagram::svg::{subject_id, subject_of};
 use crate::run::actions::{ActionMenu, MenuKind};
 use crate::web::platform::viewport;
@@ -40,11 +41,11 @@ pub(crate) fn asked(event: &MouseEvent, on: &Callback<Msg>) {
     event.prevent_default();
     let thing = event.target_dyn_into::<Element>().and_then(|element| on_thing(&element));
     if let Some(ActionTarget::Subject(subject)) = thing {
-        on.emit(Msg::Select(Some(subject)));
+        on.emit(Msg::Run(RunMsg::Select(Some(subject))));
     }
     let at = Some((event.client_x(), event.client_y()));
     let what = thing.map_or(MenuKind::All, MenuKind::To);
-    on.emit(Msg::Hands(Some(ActionMenu { what, at, side: Side::First })));
+    on.emit(Msg::Run(RunMsg::ShowActions(Some(ActionMenu { what, at, side: Side::First }))));
 }
 
 /// Selector for the second run's diagram and timeline rows. A bare `[data-run]` would also match

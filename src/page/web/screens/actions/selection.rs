@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::{group, name, with_run};
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::actions::ManualActionText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::setup::SetupText;
@@ -38,13 +39,13 @@ pub(crate) fn TargetActions(TargetProps { frame, target, on }: &TargetProps) -> 
         })
     });
     let (name, buttons) = &*found;
-    let menu = Msg::Hands(Some(ActionMenu::of(MenuKind::To(target))));
+    let menu = Msg::Run(RunMsg::ShowActions(Some(ActionMenu::of(MenuKind::To(target)))));
     let press = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
 
     html! {
         <div class="selection-actions" role="group" aria-label={ManualActionText(frame.locale).title(name)}>
             { for buttons.iter().map(|(label, command)| html! {
-                <button key={label.clone()} class="button small" onclick={press(Msg::Do(Rc::new([command.clone()])))}>{ label.clone() }</button>
+                <button key={label.clone()} class="button small" onclick={press(Msg::Run(RunMsg::Do(Rc::new([command.clone()]))))}>{ label.clone() }</button>
             }) }
             <button key="more" class="button small quiet" aria-haspopup="dialog" onclick={press(menu)}>{ SetupText(frame.locale).more_actions() }</button>
         </div>

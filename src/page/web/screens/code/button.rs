@@ -5,9 +5,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::text::CodeText;
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
-use crate::app::teaching::context::use_teaching;
+use crate::web::context::use_focus_view;
+use crate::web::context::use_teaching;
 use crate::web::widgets::icon::{Icon, icon};
 
 pub(crate) const BUTTON: &str = ".code-button";
@@ -15,8 +16,10 @@ pub(crate) const BUTTON: &str = ".code-button";
 /// Whether the frame shows one run that has started.
 #[hook]
 pub(crate) fn use_has_code(frame: &Frame) -> bool {
-    let is_interlude =
-        use_teaching().position.is_some_and(|at| frame.presenting && at.interlude().is_some());
+    let is_interlude = use_teaching()
+        .state
+        .position
+        .is_some_and(|at| frame.presenting && at.interlude().is_some());
     let is_welcome = use_focus_view().welcome.is_some();
     frame.event > 0 && !is_interlude && frame.pair.is_none() && !is_welcome
 }

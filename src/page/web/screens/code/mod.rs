@@ -18,10 +18,11 @@ use text::CodeText;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::i18n::focus_view::FocusText;
 use crate::playground::code::{Clients, Code, Part, calls};
+use crate::web::context::use_focus_view;
 use crate::web::widgets::download::save_site_file;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};

@@ -5,12 +5,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::links::follow;
-use crate::app::teaching::context::{Request, use_teaching};
+use crate::app::teaching::context::Request;
 use crate::i18n::Locale;
 use crate::i18n::live::ChallengeText;
 use crate::lesson::scenario::lang;
 use crate::lesson::solved::SolvedExercises;
 use crate::playground::Challenge;
+use crate::web::context::use_teaching;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, sized};
 use crate::web::widgets::storage::use_stored;

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::lessons::Lessons;
 use super::library::focus_library;
-use crate::app::focus_view::context::use_focus_view;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
 use crate::i18n::Locale;
@@ -15,6 +14,7 @@ use crate::lesson::catalogue::core_course;
 use crate::lesson::course_text::CourseText;
 use crate::lesson::resume::ResumePoint;
 use crate::lesson::stops::Stop;
+use crate::web::context::use_focus_view;
 use crate::web::diagram::Diagram;
 use crate::web::screens::workbench::panel::prose;
 use crate::web::widgets::icon::{Icon, sized};

@@ -1,6 +1,6 @@
 //! The search, symptom or chapter that the course page lists.
 
-use crate::web::platform::storage::{read_for_tab, write_for_tab};
+use crate::base::preferences::{read_for_tab, write_for_tab};
 
 /// Session storage key of the filter, which Back from a lesson restores.
 const FILTER: &str = "lockstep.library";

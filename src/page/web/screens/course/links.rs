@@ -2,11 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::teaching::context as teaching;
-use crate::app::teaching::context::{Dialog, use_teaching};
+use crate::app::teaching::context::Dialog;
 use crate::i18n::Locale;
 use crate::lesson::course_text::CourseText;
+use crate::web::context::use_focus_view;
+use crate::web::context::use_teaching;
 
 /// Returns the click handler of a link that the app follows itself. A click with a modifier key is
 /// left to the browser, which opens another tab or window.

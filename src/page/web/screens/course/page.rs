@@ -12,17 +12,20 @@ use super::lessons::{Lessons, Record};
 use super::library::Library;
 use super::links::TeachButton;
 use super::search::{focus_search, search};
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::OpenMsg;
 use crate::app::teaching::context as teaching;
-use crate::app::teaching::context::{Dialog, use_teaching};
+use crate::app::teaching::context::Dialog;
 use crate::i18n::Locale;
 use crate::i18n::tracks::ResultsText;
 use crate::lesson::catalogue::core_course;
 use crate::lesson::course_text::CourseText;
 use crate::lesson::scenario::lang;
 use crate::teaching::joined::JoinedTrack;
+use crate::web::context::use_focus_view;
+use crate::web::context::use_teaching;
 use crate::web::screens::page_header::{HeaderText, PageHeader};
 use crate::web::screens::track::OrderSummaryText;
 use crate::web::screens::welcome::ScenesText;
@@ -67,7 +70,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
             if *is_in_track {
                 send.emit(teaching::Request::LeaveTrack);
             }
-            on.emit(Msg::OpenScenario(id.into()));
+            on.emit(Msg::Open(OpenMsg::Lesson(id.into())));
         },
     );
     let resume = view.on(Request::Resume);
@@ -90,7 +93,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
         <nav class="course-tabs">
             <span class="course-tab" aria-current="page">{ HeaderText(locale).course() }</span>
             <button class="course-tab" onclick={playground.clone()}>{ ways.playground() }</button>
-            <button class="course-tab" onclick={on.reform(|_| Msg::New)}>{ text.your_system() }</button>
+            <button class="course-tab" onclick={on.reform(|_| Msg::Open(OpenMsg::New))}>{ text.your_system() }</button>
             <TeachButton class="course-tab">{ ways.teach() }</TeachButton>
         </nav>
     };

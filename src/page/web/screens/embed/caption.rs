@@ -44,7 +44,7 @@ pub(super) fn caption(frame: &Frame) -> Html {
 /// Returns a step's text, marked as outdated if the run has diverged from the lesson.
 fn step_text(step: &LessonStep, frame: &Frame) -> String {
     let words = step.text.get(lang(frame.locale));
-    match frame.told_before(step.at_ms) {
+    match frame.is_outdated_at(step.at_ms) {
         true => PanelText(frame.locale).was(words),
         false => words.to_owned(),
     }

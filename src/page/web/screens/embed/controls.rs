@@ -5,10 +5,12 @@ use std::rc::Rc;
 use web_sys::{Document, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::PlaybackMsg;
 use crate::player::StepSize;
+use crate::web::context::use_focus_view;
 use crate::web::platform::paint::Timed;
 use crate::web::screens::embed::text::EmbedText;
 use crate::web::screens::workbench::timeline::text::TransportText;
@@ -30,7 +32,12 @@ pub(super) fn Controls(props: &Props) -> Html {
     let (texts, steps) = (TransportText(frame.locale), frame.scenario.program.steps.len());
     let slider = use_slider(frame.until_ms);
     let oninput = on.filter_reform(|event: InputEvent| {
-        event.target_unchecked_into::<HtmlInputElement>().value().parse().ok().map(Msg::Scrub)
+        event
+            .target_unchecked_into::<HtmlInputElement>()
+            .value()
+            .parse()
+            .ok()
+            .map(|value| Msg::Playback(PlaybackMsg::Scrub(value)))
     });
     let oninput = move |event| {
         oninput.emit(event);
@@ -43,7 +50,11 @@ pub(super) fn Controls(props: &Props) -> Html {
         if frame.playing { (Icon::Pause, texts.pause()) } else { (Icon::Play, texts.play()) };
     let view = use_focus_view();
     let emit = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
-    let onward = if steps > 0 { view.on(Request::NextStep) } else { emit(Msg::StepForward(size)) };
+    let onward = if steps > 0 {
+        view.on(Request::NextStep)
+    } else {
+        emit(Msg::Playback(PlaybackMsg::StepForward(size)))
+    };
     let button = |class: &'static str,
                   name: &'static str,
                   sign: Icon,
@@ -52,8 +63,8 @@ pub(super) fn Controls(props: &Props) -> Html {
     };
     html! {
         <footer class="embed-controls">
-            { button("icon-button framed", back, Icon::Back, emit(Msg::StepBack(size))) }
-            { button("button primary", play, play_icon, emit(Msg::Toggle)) }
+            { button("icon-button framed", back, Icon::Back, emit(Msg::Playback(PlaybackMsg::StepBack(size)))) }
+            { button("button primary", play, play_icon, emit(Msg::Playback(PlaybackMsg::Toggle))) }
             { button("icon-button framed", forward, Icon::Forward, onward) }
             <input ref={slider} class="transport-slider" type="range" min="0" max={frame.until_ms.to_string()} step="1"
                 aria-label={texts.clock()} {oninput} />

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::{Msg, Notice};
+use crate::app::msg::{PanelMsg, PlaybackMsg, RunMsg};
 use crate::i18n::panel::PanelText;
 use crate::lesson::stops::Stop;
 use crate::web::diagram::Diagram;
@@ -42,7 +43,7 @@ pub(crate) fn Player(props: &Props) -> Html {
     let (on, on_second) = (use_without_panels(on), use_without_panels(on_second));
     use_effect_with((*run, on.clone()), |(run, on)| {
         if run.is_some() && option("autoplay").is_some() && !prefers_reduced_motion() {
-            on.emit(Msg::Play);
+            on.emit(Msg::Playback(PlaybackMsg::Play));
         }
     });
     let texts = EmbedText(throttled.locale);
@@ -88,7 +89,13 @@ pub(crate) fn Player(props: &Props) -> Html {
 #[hook]
 fn use_without_panels(on: &Callback<Msg>) -> Callback<Msg> {
     use_callback(on.clone(), |msg: Msg, on| {
-        if !matches!(msg, Msg::Hands(_) | Msg::OpenTab(_) | Msg::SetPanel(_) | Msg::Zoom(_)) {
+        if !matches!(
+            msg,
+            Msg::Run(RunMsg::ShowActions(_))
+                | Msg::Panel(PanelMsg::OpenTab(_))
+                | Msg::Panel(PanelMsg::SetPanel(_))
+                | Msg::Run(RunMsg::Zoom(_))
+        ) {
             on.emit(msg);
         }
     })

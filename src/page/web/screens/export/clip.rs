@@ -8,10 +8,10 @@ use super::capture::Capture;
 use super::file_stem;
 use super::gif::Gif;
 use super::png::pixels;
-use crate::app::teaching::context::Drawing;
 use crate::i18n::{Locale, clock};
 use crate::teaching::clip::Caption;
 use crate::web::platform::flush_render;
+use crate::web::screens::presenter::drawing::Drawing;
 use crate::web::screens::presenter::{Still, StillProps};
 use crate::web::widgets::download::save_blob;
 

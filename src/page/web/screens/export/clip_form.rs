@@ -6,10 +6,12 @@ use lockstep_sim::base::ids::Ms;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::recorder::record;
 use crate::app::frame::Frame;
-use crate::app::teaching::context::{Request, use_teaching};
 use crate::i18n::catalogue;
 use crate::teaching::clip::{ClipRange, ClipStatus, MAX_CLIP_MINUTES};
+use crate::web::context::use_focus_view;
+use crate::web::screens::presenter::drawing::Task;
 
 /// The length of the period that the form proposes.
 const PROPOSED_MS: Ms = 90_000;
@@ -44,11 +46,8 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn ClipForm(Props { frame }: &Props) -> Html {
     let text = ClipText(frame.locale);
-    let send = use_teaching().send;
-    use_effect_with(send.clone(), |send| {
-        let send = send.clone();
-        move || send.emit(Request::CancelClip)
-    });
+    let opened = use_focus_view().opened.clone();
+    let task = use_mut_ref(Task::default);
 
     let choices = choices(frame);
     let chosen = use_state(|| choices[0].0);
@@ -63,18 +62,17 @@ pub(crate) fn ClipForm(Props { frame }: &Props) -> Html {
         _ => None,
     };
     let set_status = status.setter();
+    let recorded = Rc::clone(frame);
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         let set_status = set_status.clone();
         if percent.is_some() {
             set_status.set(None);
-            send.emit(Request::CancelClip);
+            task.take();
         } else if let Some(range) = range {
             set_status.set(Some(ClipStatus::Recording(0)));
-            send.emit(Request::SaveClip(
-                range,
-                Callback::from(move |status| set_status.set(Some(status))),
-            ));
+            let report = Callback::from(move |status| set_status.set(Some(status)));
+            task.replace(record(&recorded, opened.clone(), range, report));
         }
     };
 
@@ -110,7 +108,7 @@ pub(crate) fn ClipForm(Props { frame }: &Props) -> Html {
 fn choices(frame: &Frame) -> Vec<(Option<ClipRange>, String)> {
     let text = ClipText(frame.locale);
     let mut all = Vec::new();
-    if frame.scenario.program.steps.last().is_some_and(|last| !frame.told_before(last.at_ms))
+    if frame.scenario.program.steps.last().is_some_and(|last| !frame.is_outdated_at(last.at_ms))
         && frame.written.is_none()
     {
         all.extend(frame.step.map(|step| (Some(ClipRange::Step(step)), text.step(step + 1))));

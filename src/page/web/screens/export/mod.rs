@@ -12,6 +12,8 @@ mod gif;
 #[cfg(target_arch = "wasm32")]
 mod png;
 #[cfg(target_arch = "wasm32")]
+mod recorder;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod sequence;
 mod svg;
 

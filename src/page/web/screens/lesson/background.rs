@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::OpenMsg;
 use crate::base::comments;
 use crate::i18n::panel::PanelText;
 use crate::lesson::catalogue::LessonPosition;
@@ -106,7 +107,7 @@ fn lesson_button(id: &str, text: &str, mark: Icon, on: &Callback<Msg>) -> Html {
     let (on, to) = (on.clone(), id.to_owned());
     let onclick = Callback::from(move |_: MouseEvent| {
         focus::panel();
-        on.emit(Msg::OpenScenario(to.as_str().into()));
+        on.emit(Msg::Open(OpenMsg::Lesson(to.as_str().into())));
     });
     html! { <button class="button" {onclick} data-opens={id.to_owned()}>{ sized(mark, 14) }{ text.to_owned() }</button> }
 }

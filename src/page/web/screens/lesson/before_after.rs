@@ -7,7 +7,6 @@ use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
 use super::wait_bars::wait_bars;
-use crate::app::focus_view::context::use_focus_view;
 use crate::app::frame::Frame;
 use crate::base::message::MessageState;
 use crate::diagram::contrast::{Contrast, Outcome, Outcomes};
@@ -16,6 +15,7 @@ use crate::i18n::focus_view::FocusText;
 use crate::i18n::span;
 use crate::lesson::luck::LuckText;
 use crate::lesson::scenario::Scenario;
+use crate::web::context::use_focus_view;
 use crate::web::widgets::labels;
 use crate::web::widgets::prose::label_hue;
 use crate::web::widgets::token::{Face, Hue};
@@ -37,7 +37,7 @@ pub(super) struct Props {
 pub(super) fn BeforeAfter(Props { frame, changed, varied, shows_after }: &Props) -> Html {
     let text = FocusText(frame.locale);
     let plain = varied.as_ref().map(|(_, plain)| Rc::clone(plain));
-    let lesson = use_focus_view().original;
+    let lesson = use_focus_view().state.original;
     let runs = use_memo(lesson.clone(), |lesson| LessonRuns::of(&frame.scenario, lesson.as_ref()?));
     let comparison = use_memo((lesson, plain, changed.clone()), |(_, plain, changed)| {
         compare(&frame.scenario, runs.as_ref().as_ref()?, plain.as_deref(), changed.as_deref())

@@ -10,7 +10,6 @@ use super::answering::marks;
 use super::invitations::Handlers;
 use super::navigation::Navigation;
 use super::takeaway::rule;
-use crate::app::focus_view::context::{FocusView, use_focus_view};
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
 use crate::i18n::focus_view::FocusText;
@@ -20,6 +19,7 @@ use crate::lesson::question::told_by;
 use crate::lesson::scenario::lang;
 use crate::lesson::slider::Slider;
 use crate::lesson::stops::Stop;
+use crate::web::context::{FocusView, use_focus_view};
 use crate::web::widgets::glossary::Reader;
 use crate::web::widgets::icon::{Icon, sized};
 use crate::web::widgets::last_event::drawn_sentence;
@@ -153,7 +153,7 @@ fn feedback(frame: &Frame, step: usize) -> Html {
     let index = (0..program.asks.len()).rfind(|ask| told_by(program, *ask) == Some(step));
     let Some(index) = index.filter(|_| !frame.presenting) else { return Html::default() };
     let choices = &program.asks[index].choices;
-    let Some(answer) = frame.given.answer(index).filter(|answer| *answer < choices.len()) else {
+    let Some(answer) = frame.answers.answer(index).filter(|answer| *answer < choices.len()) else {
         return Html::default();
     };
 
@@ -174,7 +174,7 @@ fn feedback(frame: &Frame, step: usize) -> Html {
 /// Renders a question with its options. The run shows the result before the right one is marked.
 pub(crate) fn ask(frame: &Frame, view: &FocusView, index: usize, ask: &Ask) -> Html {
     let language = lang(frame.locale);
-    let chosen = frame.given.answer(index);
+    let chosen = frame.answers.answer(index);
     let is_revealed = chosen.is_some() && !view.is_moving;
     let shown = shown_choices(&frame.scenario, index);
     let options = shown.iter().copied().zip(marks(&shown)).map(|((option, choice), (mark, keys))| {

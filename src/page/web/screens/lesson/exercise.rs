@@ -8,13 +8,14 @@ use yew::prelude::*;
 
 use super::before_after::BeforeAfter;
 use super::slider::{explain, slider};
-use crate::app::focus_view::context::{FocusView, Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::i18n::focus_view::FocusText;
 use crate::lesson::luck::LuckText;
 use crate::lesson::scenario::lang;
 use crate::lesson::slider::{Slider, Timing};
 use crate::lesson::verdict::{Choice, ExerciseState, Verdict};
+use crate::web::context::{FocusView, use_focus_view};
 use crate::web::widgets::icon::{Icon, die, sized};
 use crate::web::widgets::prose::with_code;
 use crate::web::widgets::storage::use_record_solved;

@@ -4,12 +4,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::PanelMsg;
 use crate::app::teaching::context as teaching;
-use crate::app::teaching::context::use_teaching;
 use crate::i18n::live::LiveText;
+use crate::web::context::use_focus_view;
+use crate::web::context::use_teaching;
 use crate::web::screens::lesson_form::LessonButton;
 use crate::web::screens::page_header::{PageHeader, ScreenButton};
 use crate::web::screens::presenter::controls_text::PresenterText;
@@ -37,7 +39,7 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
     });
     let leave = on.reform(|_: MouseEvent| {
         focus::first_seen(&["#stage"]);
-        Msg::Present(false)
+        Msg::Panel(PanelMsg::Present(false))
     });
     let what_if = focus::after_sending(
         "[data-testid=leave-playground]",

@@ -2,11 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::app::focus_view::context::{FocusView, Request};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::i18n::Locale;
 use crate::lesson::action::{Action, ActionText, Kind};
 use crate::lesson::stops::Stop;
+use crate::web::context::FocusView;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, sized};
 

@@ -24,10 +24,10 @@ pub(crate) use takeaway::Takeaway;
 pub(crate) use timeline::Timeline;
 use yew::prelude::*;
 
-use crate::app::focus_view::context::FocusView;
 use crate::app::frame::Frame;
 use crate::lesson::question::told_by;
 use crate::lesson::stops::Stop;
+use crate::web::context::FocusView;
 use crate::web::screens::run_page::{Parts, Props};
 use crate::web::widgets::lazy::{Part, lazy};
 
@@ -56,7 +56,7 @@ pub(crate) fn parts(Props { frame, throttled, on, on_second }: &Props, view: &Fo
 fn drawn_stop(frame: &Frame, stop: Stop) -> Stop {
     let program = &frame.scenario.program;
     let Stop::Question(ask) = stop else { return stop };
-    let is_answered = frame.presenting && frame.given.answer(ask).is_some();
+    let is_answered = frame.presenting && frame.answers.answer(ask).is_some();
 
     let step = told_by(program, ask).map(Stop::Step);
     step.filter(|step| is_answered && step.describes(program, frame.now_ms)).unwrap_or(stop)

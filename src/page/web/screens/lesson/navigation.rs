@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use super::invitations::action_label;
 use super::takeaway::experiment;
-use crate::app::focus_view::context::{FocusView, Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::teaching::context::use_teaching;
+use crate::app::msg::PlaybackMsg;
 use crate::diagram::time_chart::ChartText;
 use crate::i18n::focus_view::FocusText;
 use crate::lesson::catalogue::LessonPosition;
@@ -19,6 +19,8 @@ use crate::lesson::slides::SlideKind;
 use crate::lesson::stops::Stop;
 use crate::lesson::verdict::Verdict;
 use crate::player::StepSize;
+use crate::web::context::use_teaching;
+use crate::web::context::{FocusView, use_focus_view};
 use crate::web::platform::paint::Timed;
 use crate::web::screens::presenter::WorkshopText;
 use crate::web::screens::presenter::controls_text::PresenterText;
@@ -50,7 +52,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     } else {
         (Icon::Play, transport.play())
     };
-    let position = use_teaching().position;
+    let position = use_teaching().state.position;
     let awaits_fix =
         frame.presenting && position.as_ref().is_some_and(|position| position.awaits_fix);
     let is_interlude = frame.presenting
@@ -83,13 +85,16 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             ((shell.previous_step(), view.on(Request::Back)), second, primary)
         }
         false => (
-            (transport.back_decision(), emit(Msg::StepBack(StepSize::Decision))),
+            (
+                transport.back_decision(),
+                emit(Msg::Playback(PlaybackMsg::StepBack(StepSize::Decision))),
+            ),
             (
                 sized(Icon::Forward, 18),
                 transport.forward_decision(),
-                emit(Msg::StepForward(StepSize::Decision)),
+                emit(Msg::Playback(PlaybackMsg::StepForward(StepSize::Decision))),
             ),
-            (labelled(play, play_icon), emit(Msg::Toggle)),
+            (labelled(play, play_icon), emit(Msg::Playback(PlaybackMsg::Toggle))),
         ),
     };
     // A track's fix slide uses the exercise's stop.
@@ -112,7 +117,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
         </nav>
         <div class="caption-place">
             if has_steps {
-                <button class="icon-button framed" aria-label={play} title={play} onclick={emit(Msg::Toggle)} data-testid="play">{ sized(play_icon, 16) }</button>
+                <button class="icon-button framed" aria-label={play} title={play} onclick={emit(Msg::Playback(PlaybackMsg::Toggle))} data-testid="play">{ sized(play_icon, 16) }</button>
                 <div class="lesson-timeline">{ lazy(Part::Timeline, frame, on) }</div>
             } else {
                 <Scrubber frame={frame.clone()} on={on.clone()} />
@@ -172,13 +177,17 @@ pub(crate) fn replay_icon() -> Html {
 /// Returns the label of the primary button, which names where it leads.
 fn onward(frame: &Frame, view: &FocusView) -> &'static str {
     let (text, next) = (FocusText(frame.locale), Shell(frame.locale).next_step());
-    let is_unfinished = frame.told_before(frame.now_ms)
+    let is_unfinished = frame.is_outdated_at(frame.now_ms)
         && frame.now_ms < frame.until_ms
         && !view.exercise.is_slid();
     let is_core = || LessonPosition::of_scenario(&frame.scenario).is_some_and(|p| p.is_core());
     match (view.stop, view.next_stop()) {
-        (Stop::Question(ask), _) if frame.given.answer(ask).is_none() && !view.is_moving => {
-            if frame.presenting { text.show_answer() } else { WorkshopText(frame.locale).skip() }
+        (Stop::Question(ask), _) if frame.answers.answer(ask).is_none() && !view.is_moving => {
+            if frame.presenting {
+                text.show_answer()
+            } else {
+                WorkshopText(frame.locale).skip()
+            }
         }
         _ if view.is_moving || frame.presenting => next,
         (Stop::Exercise | Stop::Outcome, _) if is_unfinished => TransportText(frame.locale).play(),
@@ -214,7 +223,7 @@ fn Scrubber(Props { frame, on }: &Props) -> Html {
     let on = on.clone();
     let oninput = move |event: InputEvent| {
         if let Ok(at_ms) = event.target_unchecked_into::<HtmlInputElement>().value().parse() {
-            on.emit(Msg::Scrub(at_ms));
+            on.emit(Msg::Playback(PlaybackMsg::Scrub(at_ms)));
         }
     };
     html! {

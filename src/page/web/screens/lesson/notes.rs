@@ -9,9 +9,9 @@ use yew::prelude::*;
 use super::background::{closing, opening};
 use super::caption::ask;
 use super::navigation::Props;
-use crate::app::focus_view::context::{FocusView, use_focus_view};
 use crate::app::frame::Frame;
 use crate::app::msg::{Msg, Tab};
+use crate::app::msg::{OpenMsg, PanelMsg, QuizMsg};
 use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
 use crate::i18n::setup::SetupText;
@@ -19,6 +19,7 @@ use crate::lesson::catalogue::LessonPosition;
 use crate::lesson::recorded;
 use crate::lesson::scenario::lang;
 use crate::lesson::verdict::Verdict;
+use crate::web::context::{FocusView, use_focus_view};
 use crate::web::screens::setup::SetupButton;
 use crate::web::screens::workbench::WorkbenchText;
 use crate::web::screens::workbench::panel::{GoalState, goal_states};
@@ -61,7 +62,7 @@ pub(crate) fn Notes(Props { frame, on }: &Props) -> Html {
     });
     // Everything but a hint has its effect behind the popover.
     let on = use_callback((on.clone(), close.clone()), |msg, (on, close)| {
-        if !matches!(msg, Msg::MoreHints(_)) {
+        if !matches!(msg, Msg::Quiz(QuizMsg::MoreHints(_))) {
             close.emit(());
         }
         on.emit(msg);
@@ -89,7 +90,8 @@ fn change(frame: &Frame, on: &Callback<Msg>) -> Option<Html> {
         Some(at_ms) => text.change_parts(&clock(at_ms)),
         None => text.change_nothing().to_owned(),
     };
-    let onclick = focus::after_sending("#stage", on, Msg::OpenScenario(Rc::clone(&changed.id)));
+    let onclick =
+        focus::after_sending("#stage", on, Msg::Open(OpenMsg::Lesson(Rc::clone(&changed.id))));
 
     Some(html! {
         <div class="changed-card" data-testid="changed">
@@ -112,7 +114,11 @@ fn exercise(frame: &Frame, is_lucky: bool, on: &Callback<Msg>, close: Callback<(
             </li>
         }
     });
-    let edit = focus::after_sending("[data-testid=editor]", on, Msg::OpenTab(Tab::Scenario));
+    let edit = focus::after_sending(
+        "[data-testid=editor]",
+        on,
+        Msg::Panel(PanelMsg::OpenTab(Tab::Scenario)),
+    );
 
     html! {
         <section class="goals" hidden={all.is_empty()}>
@@ -127,13 +133,13 @@ fn exercise(frame: &Frame, is_lucky: bool, on: &Callback<Msg>, close: Callback<(
 /// Renders a goal's hints, which are revealed one at a time.
 fn hints(frame: &Frame, index: usize, goal: &Goal, on: &Callback<Msg>) -> Html {
     let count = goal.hints.len();
-    let open = frame.given.hints(index).min(count);
+    let open = frame.answers.hints(index).min(count);
     let onclick = on.reform(move |_: MouseEvent| {
         // The last hint hides this button.
         if open + 1 == count {
             focus::first_seen(&["[data-testid=change-text]"]);
         }
-        Msg::MoreHints(index)
+        Msg::Quiz(QuizMsg::MoreHints(index))
     });
 
     html! {<>
@@ -147,7 +153,7 @@ fn hints(frame: &Frame, index: usize, goal: &Goal, on: &Callback<Msg>) -> Html {
 fn answers(frame: &Frame, view: &FocusView, on: &Callback<Msg>) -> Html {
     let text = PanelText(frame.locale);
     let asks = frame.scenario.program.asks.iter().enumerate();
-    let answered = asks.filter(|(index, _)| frame.given.answer(*index).is_some());
+    let answered = asks.filter(|(index, _)| frame.answers.answer(*index).is_some());
 
     // The lesson's explanation does not apply to another run.
     let is_original = frame.changed().is_none() && frame.pair.is_none();
@@ -156,8 +162,8 @@ fn answers(frame: &Frame, view: &FocusView, on: &Callback<Msg>) -> Html {
             <section class="lesson-part question">
                 { ask(frame, view, index, question) }
                 <p class="lesson-ways" hidden={!is_original}>
-                    <button class="button" onclick={focus::after_sending("#panel-body", on, Msg::SeeWhy(index))} data-testid="see-why">{ text.see_why() }</button>
-                    <button class="button" onclick={focus::after_sending(".option", on, Msg::AskAgain(index))} data-testid="answer-again">{ text.answer_again() }</button>
+                    <button class="button" onclick={focus::after_sending("#panel-body", on, Msg::Quiz(QuizMsg::SeeWhy(index)))} data-testid="see-why">{ text.see_why() }</button>
+                    <button class="button" onclick={focus::after_sending(".option", on, Msg::Quiz(QuizMsg::AskAgain(index)))} data-testid="answer-again">{ text.answer_again() }</button>
                 </p>
             </section>
         }

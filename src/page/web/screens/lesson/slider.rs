@@ -5,13 +5,14 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::wait_bars::rounded;
-use crate::app::focus_view::context::{FocusView, Request};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::diagram::svg::num;
 use crate::i18n::catalogue;
 use crate::lesson::scenario::lang;
 use crate::lesson::slider::{Slider, Span, Timing};
 use crate::lesson::verdict::Verdict;
+use crate::web::context::FocusView;
 use crate::web::widgets::plot::ticks;
 use crate::web::widgets::prose::label_hue;
 use crate::web::widgets::token::Hue;

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::background::practice;
 use super::before_after::BeforeAfter;
-use crate::app::focus_view::context::{FocusView, Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::i18n::live::ChallengeText;
 use crate::i18n::panel::PanelText;
@@ -15,6 +15,7 @@ use crate::lesson::catalogue::LessonPosition;
 use crate::lesson::progress::Progress;
 use crate::lesson::scenario::lang;
 use crate::lesson::stops::Stop;
+use crate::web::context::{FocusView, use_focus_view};
 use crate::web::screens::presenter::WorkshopText;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
@@ -113,7 +114,7 @@ fn Advice(AdviceProps { frame, conclusion }: &AdviceProps) -> Html {
 
 /// Renders the way back to a question that keeps the lesson from being completed.
 fn skipped_question(frame: &Frame, view: &FocusView) -> Option<Html> {
-    let ask = frame.given.first_skipped(frame.scenario.program.asks.len())?;
+    let ask = frame.answers.first_skipped(frame.scenario.program.asks.len())?;
     if frame.scenario.lesson_id().is_some_and(|id| Progress::load().is_done(id)) {
         return None;
     }

@@ -6,12 +6,13 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::navigation::name;
-use crate::app::focus_view::context::{FocusView, Request, TIMELINE_STEPS, use_focus_view};
+use crate::app::focus_view::context::{Request, TIMELINE_STEPS};
 use crate::app::frame::Frame;
 use crate::diagram::motion::MotionText;
 use crate::diagram::svg::num;
 use crate::i18n::clock;
 use crate::lesson::stops::{Stop, place};
+use crate::web::context::{FocusView, use_focus_view};
 use crate::web::platform::paint::use_painter;
 
 /// The distance from a stop within which the slider rests on it.

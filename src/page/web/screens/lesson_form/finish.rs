@@ -5,11 +5,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::FormText;
-use crate::app::teaching::context::{LessonUse, Request, use_teaching};
+use crate::app::teaching::context::{LessonUse, Request};
 use crate::i18n::Locale;
 use crate::i18n::tracks::TrackText;
 use crate::teaching::draft::{Draft, DraftError};
 use crate::teaching::store;
+use crate::web::context::use_teaching;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::shell_text::Shell;

@@ -10,12 +10,13 @@ use super::finish::FinishButtons;
 use super::preview::StepPreview;
 use super::step::step_fields;
 use crate::app::frame::Frame;
-use crate::app::teaching::context::{Request, use_teaching};
+use crate::app::teaching::context::Request;
 use crate::base::slice::Slice;
 use crate::i18n::{Locale, clock};
 use crate::lesson::scenario::Scenario;
 use crate::playground::propose_steps;
 use crate::teaching::draft::{Draft, DraftError, Name, Step};
+use crate::web::context::use_teaching;
 use crate::web::platform::real_time;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
@@ -144,7 +145,7 @@ pub(crate) fn LessonForm(props: &Props) -> Html {
                 { list_buttons(&form, &props.frame, initial) }
             </div>
             if let Some(index) = selected {
-                <StepPreview source={draft.preview_source(index)} name={text.step(index + 1)} />
+                <StepPreview {locale} source={draft.preview_source(index)} name={text.step(index + 1)} />
             }
             <FinishButtons draft={draft.clone()} {locale} {onerror} />
         </div>

@@ -8,8 +8,9 @@ mod text;
 
 use yew::prelude::*;
 
-use crate::app::teaching::context::{Dialog, Request, use_teaching};
+use crate::app::teaching::context::{Dialog, Request};
 use crate::i18n::Locale;
+use crate::web::context::use_teaching;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 pub(crate) use form::LessonForm;

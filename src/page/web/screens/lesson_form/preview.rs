@@ -5,10 +5,11 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-use crate::app::teaching::context::{Drawing, Request, use_teaching};
+use crate::i18n::Locale;
 use crate::lesson::scenario::Scenario;
 use crate::lesson::slides::{Slide, SlideKind};
 use crate::web::screens::presenter::Still;
+use crate::web::screens::presenter::drawing::{Drawing, Task, draw_then};
 
 /// Drawing replays the run, so it waits for a pause in the typing.
 const TYPING_PAUSE_MS: u32 = 200;
@@ -18,22 +19,23 @@ pub(super) struct Props {
     /// A scenario whose first step is drawn.
     pub source: AttrValue,
     pub name: AttrValue,
+    pub locale: Locale,
 }
 
 #[component]
-pub(super) fn StepPreview(Props { source, name }: &Props) -> Html {
-    let send = use_teaching().send;
+pub(super) fn StepPreview(Props { source, name, locale }: &Props) -> Html {
+    let task = use_mut_ref(Task::default);
     let drawn = use_state(|| None::<(AttrValue, AttrValue, Drawing)>);
 
-    let set_drawn = drawn.setter();
+    let (set_drawn, locale) = (drawn.setter(), *locale);
     use_effect_with((source.clone(), name.clone()), move |wanted| {
         let (source, name) = wanted.clone();
         let timeout = Timeout::new(TYPING_PAUSE_MS, move || {
             let Ok(scenario) = Scenario::read("", &source) else { return set_drawn.set(None) };
             let Some(step) = scenario.program.steps.first() else { return };
             let slide = Slide { kind: SlideKind::Step(0), at_ms: step.at_ms };
-            let done = move |drawing| set_drawn.set(Some((source.clone(), name.clone(), drawing)));
-            send.emit(Request::Preview(Rc::new(scenario), slide, done.into()));
+            let done = move |drawing| set_drawn.set(Some((source, name, drawing)));
+            task.replace(draw_then(Rc::new(scenario), slide, locale, done));
         });
         move || drop(timeout)
     });

@@ -6,13 +6,16 @@ use yew::prelude::*;
 
 use super::{HeaderText, Props};
 use crate::app::frame::Frame;
-use crate::app::msg::{Msg, Theme};
+use crate::app::msg::Msg;
+use crate::app::msg::{OpenMsg, PanelMsg, SettingMsg};
+use crate::app::settings::Theme;
 use crate::app::setup::context as setup;
-use crate::app::setup::context::Setup;
 use crate::app::teaching::context as teaching;
-use crate::app::teaching::context::{Dialog, Teaching};
+use crate::app::teaching::context::Dialog;
 use crate::i18n::Locale;
 use crate::i18n::setup::SetupText;
+use crate::web::context::Setup;
+use crate::web::context::Teaching;
 use crate::web::screens::code::CodeButton;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
@@ -55,7 +58,7 @@ fn item(name: &'static str, hint: &'static str, onclick: Callback<MouseEvent>) -
 
 fn copy_link(locale: Locale, on: &Callback<Msg>) -> Html {
     let text = HeaderText(locale);
-    item(text.copy_link(), text.copy_link_hint(), on.reform(|_| Msg::Share))
+    item(text.copy_link(), text.copy_link_hint(), on.reform(|_| Msg::Panel(PanelMsg::Share)))
 }
 
 pub(super) fn share(frame: &Frame, teaching: &Teaching, on: &Callback<Msg>) -> Html {
@@ -68,7 +71,7 @@ pub(super) fn share(frame: &Frame, teaching: &Teaching, on: &Callback<Msg>) -> H
             { copy_link(frame.locale, on) }
             { item(text.save_picture(), text.save_picture_hint(), teaching.on(show(Dialog::Export))) }
             { item(text.save_clip(), text.save_clip_hint(), teaching.on(show(Dialog::Clip))) }
-            { item(text.embed(), text.embed_hint(), focus::after_sending("#share-card > .button", on, Msg::Share)) }
+            { item(text.embed(), text.embed_hint(), focus::after_sending("#share-card > .button", on, Msg::Panel(PanelMsg::Share))) }
             if frame.scenario.presentation().allowed_controls().is_none() && frame.pair.is_none() {
                 <hr />
                 { item(text.make_lesson(), text.make_lesson_hint(), focus::after_sending(".lesson-form input", &teaching.send, show(Dialog::MakeLesson))) }
@@ -78,7 +81,8 @@ pub(super) fn share(frame: &Frame, teaching: &Teaching, on: &Callback<Msg>) -> H
 }
 
 pub(super) fn language(locale: Locale, class: &'static str, on: &Callback<Msg>) -> Html {
-    let onclick = on.reform(move |_| Msg::SetLocale(locale.pick(Locale::Zh, Locale::En)));
+    let onclick = on
+        .reform(move |_| Msg::Setting(SettingMsg::SetLocale(locale.pick(Locale::Zh, Locale::En))));
     html! {
         <button class={classes!("button", "quiet", "locale-button", class)} {onclick} lang={locale.pick("zh-CN", "en")}
             aria-label={locale.pick("切换到中文", "Switch to English (EN)")} title={Shell(locale).language()}>{ locale.pick("中文", "EN") }</button>
@@ -96,7 +100,7 @@ pub(super) fn more(
     let show_setup = if has_views {
         focus::after_sending("#panel-body", &setup.send, setup::Request::ShowSetup)
     } else {
-        on.reform(|_| Msg::New)
+        on.reform(|_| Msg::Open(OpenMsg::New))
     };
     let import = show_setup.reform(|event| {
         focus::press_when_drawn("[data-testid=import]");
@@ -116,12 +120,12 @@ pub(super) fn more(
             <div hidden={frame.presenting}>
                 <>if has_views { { item(SetupText(frame.locale).setup(), text.setup_hint(), show_setup) } }</>
                 { item(text.import(), text.import_hint(), import) }
-                <>if *has_run { { item(text.open(), text.open_hint(), on.reform(|_| Msg::TogglePicker)) } }</>
+                <>if *has_run { { item(text.open(), text.open_hint(), on.reform(|_| Msg::Panel(PanelMsg::TogglePicker))) } }</>
                 <hr />
-                <>if has_views { { item(text.present(), text.present_hint(), focus::after_sending("#stage", on, Msg::Present(true))) } }</>
+                <>if has_views { { item(text.present(), text.present_hint(), focus::after_sending("#stage", on, Msg::Panel(PanelMsg::Present(true)))) } }</>
             </div>
-            { item(theme_name, "", on.reform(move |_| Msg::SetTheme(theme))) }
-            { item(text.help(), text.help_hint(), on.reform(|_| Msg::ToggleHelp)) }
+            { item(theme_name, "", on.reform(move |_| Msg::Setting(SettingMsg::SetTheme(theme)))) }
+            { item(text.help(), text.help_hint(), on.reform(|_| Msg::Panel(PanelMsg::ToggleHelp))) }
         </Menu>
     }
 }

@@ -14,11 +14,12 @@ pub(crate) use title::title;
 pub(crate) use views::ScreenButton;
 use yew::prelude::*;
 
-use crate::app::focus_view::context::use_focus_view;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::setup::context::use_setup;
-use crate::app::teaching::context::use_teaching;
+use crate::app::msg::PanelMsg;
+use crate::web::context::use_focus_view;
+use crate::web::context::use_setup;
+use crate::web::context::use_teaching;
 use crate::web::platform::embed::is_embedded;
 use crate::web::screens::code::CodeButton;
 use crate::web::widgets::icon::{Icon, icon, logo};
@@ -79,7 +80,7 @@ pub(crate) fn PageHeader(props: &Props) -> Html {
             <>if *has_run && !is_slide { { title::back_button(frame.locale, setup.place.as_ref(), teaching.course.is_some(), &view.send) } }</>
             <div class="scenario-picker">
                 if *has_run && (is_slide || view.is_workbench) {
-                    <button class="scenario-button" onclick={on.reform(|_| Msg::TogglePicker)} aria-expanded={frame.picker_open.to_string()} aria-haspopup="dialog">{ title }if is_slide { { icon(Icon::Chevron) } }</button>
+                    <button class="scenario-button" onclick={on.reform(|_| Msg::Panel(PanelMsg::TogglePicker))} aria-expanded={frame.picker_open.to_string()} aria-haspopup="dialog">{ title }if is_slide { { icon(Icon::Chevron) } }</button>
                 } else {
                     <span class="header-title" hidden={!has_run}>{ title }</span>
                 }

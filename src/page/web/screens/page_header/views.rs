@@ -3,15 +3,18 @@
 use yew::prelude::*;
 
 use super::{HeaderText, Menu};
-use crate::app::focus_view::context::{FocusView, Request, Screen, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::{CompareMsg, PanelMsg};
+use crate::app::screen::View;
 use crate::app::setup::context as setup;
-use crate::app::setup::context::Setup;
 use crate::i18n::Locale;
 use crate::i18n::compare::CompareText;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::summary::SummaryText;
+use crate::web::context::Setup;
+use crate::web::context::{FocusView, use_focus_view};
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 
@@ -22,12 +25,12 @@ pub(super) fn switch(locale: Locale, view: &FocusView, setup: &Setup) -> Html {
     let show_results =
         focus::after_sending("#results", &setup.send, setup::Request::ShowResults(true));
     let views = [
-        (text.diagram(), !view.is_workbench, show(Screen::Focus)),
+        (text.diagram(), !view.is_workbench, show(View::Diagram)),
         (text.results(), view.is_workbench && setup.shows_results, show_results),
         (
             HeaderText(locale).workbench(),
             view.is_workbench && !setup.shows_results,
-            show(Screen::Workbench),
+            show(View::Workbench),
         ),
     ];
 
@@ -48,9 +51,9 @@ pub(super) fn compare_button(frame: &Frame, on: &Callback<Msg>) -> Html {
     let text = CompareText(frame.locale);
     let is_pair = frame.pair.is_some();
     let (name, sign, msg) = if is_pair {
-        (text.close(), Icon::Cross, Msg::EndCompare)
+        (text.close(), Icon::Cross, Msg::Compare(CompareMsg::End))
     } else {
-        (text.open(), Icon::Pair, Msg::ToggleCompare)
+        (text.open(), Icon::Pair, Msg::Panel(PanelMsg::ToggleCompare))
     };
 
     html! {
@@ -65,10 +68,8 @@ pub(super) fn compare_button(frame: &Frame, on: &Callback<Msg>) -> Html {
 pub(crate) fn ScreenButton() -> Html {
     let (view, text) = (use_focus_view(), FocusText(use_context::<Locale>().unwrap_or_default()));
     let (screen, name, lines) = match view.is_workbench {
-        false => {
-            (Screen::Workbench, text.open_workbench(), "M2.2 3h11.6v10H2.2zM10 3v10M2.2 10H10")
-        }
-        true => (Screen::Focus, text.open_focus_view(), "M2.2 3h11.6v10H2.2zM5.4 10h5.2"),
+        false => (View::Workbench, text.open_workbench(), "M2.2 3h11.6v10H2.2zM10 3v10M2.2 10H10"),
+        true => (View::Diagram, text.open_focus_view(), "M2.2 3h11.6v10H2.2zM5.4 10h5.2"),
     };
     let onclick = focus::after_sending("[data-testid=screen]", &view.send, Request::Show(screen));
     html! {

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::{Msg, Tab};
+use crate::app::msg::{OpenMsg, PanelMsg};
 use crate::i18n::Locale;
 use crate::i18n::picker::PickerText;
 use crate::lesson::catalogue::{LessonPosition, listed};
@@ -60,13 +61,13 @@ fn use_dismiss(root: &NodeRef, open: bool, on: &Callback<Msg>) {
                 let target = event.target().and_then(|t| t.dyn_into::<Node>().ok());
                 let area = root.cast::<Element>().and_then(|e| e.parent_element());
                 if area.is_some_and(|area| !area.contains(target.as_ref())) {
-                    close.emit(Msg::TogglePicker);
+                    close.emit(Msg::Panel(PanelMsg::TogglePicker));
                 }
             });
             let escape = EventListener::new(&document, "keydown", move |event| {
                 let event = event.unchecked_ref::<web_sys::KeyboardEvent>();
                 if event.key() == "Escape" {
-                    on.emit(Msg::TogglePicker);
+                    on.emit(Msg::Panel(PanelMsg::TogglePicker));
                     focus::first_seen(&[".scenario-button", ".more-button"]);
                 }
             });
@@ -113,7 +114,7 @@ fn List(props: &ListProps) -> Html {
             if let Some(id) = best.filter(|_| is_enter(&event)) {
                 event.prevent_default();
                 focus::panel();
-                on.emit(Msg::OpenScenario(id.into()));
+                on.emit(Msg::Open(OpenMsg::Lesson(id.into())));
             }
         })
     };
@@ -141,15 +142,15 @@ fn List(props: &ListProps) -> Html {
         let on = on.clone();
         Callback::from(move |_: MouseEvent| {
             focus::panel();
-            on.emit(Msg::TogglePicker);
-            on.emit(Msg::OpenTab(Tab::Scenario));
+            on.emit(Msg::Panel(PanelMsg::TogglePicker));
+            on.emit(Msg::Panel(PanelMsg::OpenTab(Tab::Scenario)));
         })
     };
     let new = {
         let on = on.clone();
         Callback::from(move |_: MouseEvent| {
             focus::panel();
-            on.emit(Msg::New);
+            on.emit(Msg::Open(OpenMsg::New));
         })
     };
     html! {
@@ -225,7 +226,7 @@ fn item(
     let onclick = Callback::from(move |_: MouseEvent| {
         // The picker closes, so move the focus to the lesson in the panel.
         focus::panel();
-        on.emit(Msg::OpenScenario(lesson.id.into()));
+        on.emit(Msg::Open(OpenMsg::Lesson(lesson.id.into())));
     });
     let (state, status_text) = match mark {
         None => ("", ""),

@@ -11,10 +11,11 @@ use yew::prelude::*;
 
 use super::action_label::with_labels;
 use crate::app::frame::Frame;
-use crate::app::playground::context::{Request, use_playground};
+use crate::app::playground::context::Request;
 use crate::i18n::Locale;
 use crate::i18n::live::ConsequenceText;
 use crate::playground::{Control, ControlText, Mark, Revision, action_name, replacements};
+use crate::web::context::use_playground;
 use crate::web::widgets::select::{Choice, Select};
 
 /// The element's id.

@@ -13,12 +13,14 @@ use super::action_label::action_label;
 use super::controls::power_button;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::playground::context::{Playground, Request, use_playground};
+use crate::app::msg::RunMsg;
+use crate::app::playground::context::Request;
 use crate::i18n::live::LiveText;
 use crate::i18n::setup::SetupText;
 use crate::playground::Tuning;
 use crate::playground::{Behaviour, Card, CardSection, Control, ControlText, setting_values};
 use crate::run::actions::{ActionMenu, MenuKind};
+use crate::web::context::{Playground, use_playground};
 use crate::web::screens::actions::{group, with_run};
 use crate::web::widgets::focus;
 use crate::web::widgets::keys::on_escape;
@@ -75,7 +77,9 @@ pub(crate) fn CardActions(Props { frame, target, close, on }: &Props) -> Html {
     let is_node = matches!(subject, Some(Subject::Client(_) | Subject::Producer(_)));
     let has_form =
         matches!(subject, Some(Subject::Producer(_))) && playground.report.goal.is_none();
-    let open_form = on.reform(move |_| Msg::Hands(Some(ActionMenu::of(MenuKind::Send(subject)))));
+    let open_form = on.reform(move |_| {
+        Msg::Run(RunMsg::ShowActions(Some(ActionMenu::of(MenuKind::Send(subject)))))
+    });
 
     html! {
         <div class="playground-card" onkeydown={on_escape(close)}>

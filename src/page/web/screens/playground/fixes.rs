@@ -9,11 +9,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::app::frame::Frame;
-use crate::app::playground::context::{Playground, Request};
+use crate::app::playground::context::Request;
 use crate::i18n::left;
 use crate::playground::fix::{Fix, FixText};
 use crate::playground::job::{Job, Task};
 use crate::playground::{Concern, Control, Headline};
+use crate::web::context::Playground;
 use crate::web::widgets::copy::CopyButton;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};

@@ -8,11 +8,10 @@ use yew::prelude::*;
 use super::fixes::{details_button, use_fixes};
 use super::sending::{Sending, order_button, producer_button};
 use super::timeline::Timeline;
-use crate::app::focus_view::context::use_focus_view;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::playground::context::{Playground, Request, use_playground};
-use crate::app::setup::context::use_setup;
+use crate::app::msg::{OpenMsg, PlaybackMsg, RunMsg};
+use crate::app::playground::context::Request;
 use crate::base::clock::SPEEDS;
 use crate::i18n::actions::ManualActionText;
 use crate::i18n::focus_view::FocusText;
@@ -21,6 +20,9 @@ use crate::i18n::number;
 use crate::lesson::catalogue::LessonPosition;
 use crate::playground::fix::FixText;
 use crate::playground::{Control, Counters, Headline, OutcomeText, Report, Why};
+use crate::web::context::use_focus_view;
+use crate::web::context::use_setup;
+use crate::web::context::{Playground, use_playground};
 use crate::web::platform::embed::is_embedded;
 use crate::web::platform::paint::Timed;
 use crate::web::screens::lesson::{Notes, replay_icon};
@@ -125,7 +127,7 @@ fn why_card(frame: &Frame, playground: &Playground, why: &Why, on: &Callback<Msg
     let lesson =
         why.lesson.and_then(LessonPosition::of).filter(|_| !is_embedded() && !frame.presenting);
     let link = lesson.map(|LessonPosition { lesson, .. }| {
-        let open = on.reform(|_: MouseEvent| Msg::OpenScenario(lesson.id.into()));
+        let open = on.reform(|_: MouseEvent| Msg::Open(OpenMsg::Lesson(lesson.id.into())));
         html! { <button class="button" onclick={open}>{ text.lesson(lesson.title(frame.locale)) }{ icon(Icon::Right) }</button> }
     });
     let hide = close_why(playground).reform(drop);
@@ -217,12 +219,12 @@ fn transport(
     let reset = LiveText(frame.locale).reset();
     html! {
         <div key="transport" class="playground-transport">
-            <button class="button" aria-label={play} title={play} onclick={on.reform(|_| Msg::Toggle)} data-testid="play">{ sized(symbol, 18) }</button>
+            <button class="button" aria-label={play} title={play} onclick={on.reform(|_| Msg::Playback(PlaybackMsg::Toggle))} data-testid="play">{ sized(symbol, 18) }</button>
             <Select class="framed" label={text.speed()} {choices} {onchoose} />
             <>if is_workbench { <span class="playground-timeline" /> } else { <Timeline frame={frame.clone()} on={on.clone()} /> }</>
             <span class="clock" data-timed={Timed::Clock.value()}></span>
             <button class={classes!("button", "primary", "playground-skip", playground.report.wait_until_ms.is_none().then_some("is-absent"))} aria-label={skip_name} onclick={skip}>{ icon(Icon::NextDue) }<span>{ skip_name }</span></button>
-            <button class="button" aria-label={undo} aria-disabled={(!can_undo).to_string()} onclick={can_undo.then(|| on.reform(|_| Msg::TakeBack))}>{ icon(Icon::Left) }<span>{ undo }</span></button>
+            <button class="button" aria-label={undo} aria-disabled={(!can_undo).to_string()} onclick={can_undo.then(|| on.reform(|_| Msg::Run(RunMsg::Undo)))}>{ icon(Icon::Left) }<span>{ undo }</span></button>
             <button class="button" aria-label={reset} onclick={playground.on(Request::Reset)}>{ replay_icon() }<span>{ reset }</span></button>
             <>if has_notes { <Notes frame={frame.clone()} {on} /> }</>
         </div>

@@ -5,11 +5,12 @@ use yew::prelude::*;
 use super::action_editor::EDITOR;
 use super::questions::QuestionsButton;
 use super::{Props, is_phone};
-use crate::app::playground::context::{Playground, Request, use_playground};
-use crate::app::setup::context::use_setup;
+use crate::app::playground::context::Request;
 use crate::i18n::Locale;
 use crate::i18n::live::LiveText;
 use crate::playground::{Addition, Clients, Control, ControlText};
+use crate::web::context::use_setup;
+use crate::web::context::{Playground, use_playground};
 use crate::web::screens::page_header::{Menu, PageHeader, ScreenButton};
 use crate::web::widgets::icon::{Icon, icon};
 

@@ -19,11 +19,11 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::playground::context::Playground;
 use crate::diagram::layout::is_vertical;
 use crate::diagram::scene::PlaygroundCue;
 use crate::lesson::stops::Stop;
 use crate::playground::Task;
+use crate::web::context::Playground;
 use crate::web::screens::run_page;
 use crate::web::screens::run_page::Parts;
 pub(crate) use card::CardActions;
@@ -46,7 +46,7 @@ pub(crate) fn parts(page: &run_page::Props, playground: Playground) -> Parts {
         lesson_stop: playground.lesson_stop,
         ..PlaygroundCue::of(&playground.report)
     };
-    let task = playground.task.map(|task| match task {
+    let task = playground.state.task.map(|task| match task {
         // The key gives each challenge its own hints.
         Task::Challenge(challenge) => html! {
             <task::ChallengeBar key={challenge.title.en.clone()} challenge={Rc::clone(&challenge)} frame={throttled.clone()} on={on.clone()} />

@@ -4,10 +4,12 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::app::msg::Msg;
-use crate::app::playground::context::{Request, use_playground};
+use crate::app::msg::RunMsg;
+use crate::app::playground::context::Request;
 use crate::i18n::actions::ManualActionText;
 use crate::playground::Notice;
 use crate::playground::{ControlText, Difference};
+use crate::web::context::use_playground;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::prose::with_code;
@@ -22,8 +24,10 @@ pub(super) fn PlaygroundNotice(Props { frame, on }: &Props) -> Html {
     let playground = use_playground().unwrap_or_default();
     let text = ControlText(frame.locale);
 
-    let undo =
-        (ManualActionText(frame.locale).take_back().to_owned(), on.reform(|_| Msg::TakeBack));
+    let undo = (
+        ManualActionText(frame.locale).take_back().to_owned(),
+        on.reform(|_| Msg::Run(RunMsg::Undo)),
+    );
     let content = match &playground.notice {
         Some(Notice::NotCarriedOver(all)) => Some((differences(all, text), Some(undo))),
         Some(Notice::FutureReplaced) => Some((text.future_replaced().to_owned(), Some(undo))),

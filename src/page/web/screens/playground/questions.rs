@@ -3,11 +3,12 @@
 use yew::prelude::*;
 
 use crate::app::frame::Frame;
-use crate::app::playground::context::{Request, use_playground};
+use crate::app::playground::context::Request;
 use crate::i18n::Locale;
 use crate::i18n::focus_view::FocusText;
 use crate::lesson::scenario::lang;
 use crate::playground::{ControlText, Question, is_shop};
+use crate::web::context::use_playground;
 use crate::web::screens::course::Challenges;
 use crate::web::widgets::dialog::use_dialog;
 use crate::web::widgets::icon::{Icon, icon};

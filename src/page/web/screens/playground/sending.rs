@@ -9,11 +9,12 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::app::frame::Frame;
-use crate::app::playground::context::{Playground, Request, use_playground};
+use crate::app::playground::context::Request;
 use crate::i18n::actions::ManualActionText;
 use crate::i18n::live::LiveText;
 use crate::lesson::scenario::lang;
 use crate::playground::{Control, ControlText, Order, SendStyle, order_title};
+use crate::web::context::{Playground, use_playground};
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::prose::producer_name;
 use crate::web::widgets::select::{Choice, Select};

@@ -8,9 +8,8 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::playground::context::use_playground;
-use crate::app::setup::context::use_setup;
-use crate::app::teaching::context::{Request, use_teaching};
+use crate::app::msg::PlaybackMsg;
+use crate::app::teaching::context::Request;
 use crate::i18n::Locale;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::live::ChallengeText;
@@ -19,6 +18,9 @@ use crate::lesson::scenario::lang;
 use crate::lesson::solved::SolvedExercises;
 use crate::playground::{Challenge, GoalState, OutcomeText, Outlook, Report};
 use crate::teaching::challenge_number;
+use crate::web::context::use_playground;
+use crate::web::context::use_setup;
+use crate::web::context::use_teaching;
 use crate::web::platform::embed::is_embedded;
 use crate::web::screens::presenter::Countdown;
 use crate::web::screens::presenter::controls_text::PresenterText;
@@ -39,7 +41,7 @@ pub(super) struct ChallengeProps {
 
 #[component]
 pub(super) fn ChallengeBar(ChallengeProps { frame, challenge, on }: &ChallengeProps) -> Html {
-    let (report, teaching) = (use_playground().unwrap_or_default().report, use_teaching());
+    let (report, teaching) = (use_playground().unwrap_or_default().state.report, use_teaching());
     let (text, language) = (ChallengeText(frame.locale), lang(frame.locale));
     let is_reached = report.is_solved();
     let (is_open, hint_count) = (use_state_eq(|| false), use_state_eq(|| 1));
@@ -86,7 +88,7 @@ pub(super) fn ChallengeBar(ChallengeProps { frame, challenge, on }: &ChallengePr
         };
         html! { <button class={classes!("button", "playground-next", (!is_takeaway_next).then_some("primary"))} aria-label={text.next()} {onclick}><span>{ text.next() }</span>{ icon(Icon::Right) }</button> }
     });
-    let kind = use_setup().place.and_then(|place| place.number);
+    let kind = use_setup().state.place.and_then(|place| place.number);
     let watch =
         challenge.replay_ms.filter(|_| !is_reached).map(|from_ms| watch_button(frame, from_ms, on));
     let onkeydown = on_escape(closing(&is_open));
@@ -134,8 +136,8 @@ fn watch_button(frame: &Frame, from_ms: Ms, on: &Callback<Msg>) -> Html {
     let name = OutcomeText(frame.locale).watch();
     let on = on.clone();
     let onclick = move |_: MouseEvent| {
-        on.emit(Msg::SeekTime(from_ms));
-        on.emit(Msg::Play);
+        on.emit(Msg::Playback(PlaybackMsg::SeekTime(from_ms)));
+        on.emit(Msg::Playback(PlaybackMsg::Play));
     };
     html! { <button class="button playground-watch" aria-label={name.clone()} {onclick}>{ icon(Icon::Play) }<span>{ name }</span></button> }
 }
@@ -170,7 +172,7 @@ fn toggle(
     let (state, on) = (is_open.clone(), on.clone());
     let onclick = move |_: MouseEvent| {
         if !*state {
-            on.emit(Msg::Pause);
+            on.emit(Msg::Playback(PlaybackMsg::Pause));
         }
         state.set(!*state);
     };

@@ -11,12 +11,13 @@ use super::action_editor::{ActionEditor, EDITOR, describe};
 use super::{Props, is_phone};
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::playground::context::use_playground;
+use crate::app::msg::PlaybackMsg;
 use crate::diagram::layout::width;
 use crate::i18n::live::LiveText;
 use crate::i18n::span;
 use crate::playground::ControlText;
 use crate::playground::Mark;
+use crate::web::context::use_playground;
 use crate::web::widgets::element_width::use_width;
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::prose::chip;
@@ -41,7 +42,9 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     let edited = use_state_eq(Vec::new);
     let slider = use_slider(length_ms);
     let oninput = on.reform(|event: InputEvent| {
-        Msg::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64)
+        Msg::Playback(PlaybackMsg::Scrub(
+            event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64,
+        ))
     });
     let width_px = (f64::from(use_width(&slider)) - THUMB_PX).max(1.0);
     let mark_ms = (widest_mark_px(frame, &report.marks) / width_px * length_ms as f64) as i64;
@@ -68,7 +71,7 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
         let edit = edited.setter();
         let onclick = on.reform(move |_: MouseEvent| {
             edit.set(own.clone());
-            Msg::Pause
+            Msg::Playback(PlaybackMsg::Pause)
         });
         marks.push(html! {
             <i {class} {style} aria-hidden={name.is_none().then_some("true")}>

@@ -5,8 +5,9 @@ use yew::prelude::*;
 
 use super::address::{SINGLE_FILE, choose, last_entered, parse_entered};
 use super::text::WorkshopText;
-use crate::app::teaching::context::{Request, use_teaching};
+use crate::app::teaching::context::Request;
 use crate::i18n::Locale;
+use crate::web::context::use_teaching;
 use crate::web::screens::workbench::panel::prose;
 use crate::web::widgets::dialog::use_dialog;
 use crate::web::widgets::focus;

@@ -4,9 +4,10 @@ use yew::prelude::*;
 
 use super::text::WorkshopText;
 use super::timer::use_seconds;
-use crate::app::teaching::context::{Request, use_teaching};
+use crate::app::teaching::context::Request;
 use crate::i18n::Locale;
 use crate::teaching::stopwatch::clock;
+use crate::web::context::use_teaching;
 use crate::web::screens::presenter::controls_text::PresenterText;
 use crate::web::widgets::focus;
 

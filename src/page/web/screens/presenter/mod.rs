@@ -5,6 +5,7 @@ mod address_dialog;
 mod card;
 pub(crate) mod controls_text;
 mod countdown;
+pub(crate) mod drawing;
 mod labels;
 mod notes;
 mod picker;

@@ -3,11 +3,12 @@
 use yew::prelude::*;
 
 use super::labels::{interlude_name, lesson_title, slide_name};
-use crate::app::teaching::context::{Request, use_teaching};
+use crate::app::teaching::context::Request;
 use crate::i18n::Locale;
 use crate::lesson::scenario::lang;
 use crate::lesson::slides::SlideKind;
 use crate::teaching::position::Position;
+use crate::web::context::use_teaching;
 use crate::web::screens::presenter::controls_text::PresenterText;
 use crate::web::widgets::focus;
 use crate::web::widgets::select::{Choice, Select};

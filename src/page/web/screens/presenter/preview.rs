@@ -6,8 +6,8 @@ use lockstep_scenario::Text;
 use yew::prelude::*;
 
 use super::card::{Card, Content};
+use super::drawing::draw_then;
 use super::still::Still;
-use crate::app::teaching::context::{Request, use_teaching};
 use crate::i18n::Locale;
 use crate::lesson::choices::shown_choices;
 use crate::lesson::scenario::lang;
@@ -24,18 +24,19 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Preview(Props { position, locale }: &Props) -> Html {
-    let (send, card) = (use_teaching().send, Content::of(position, *locale));
+    let card = Content::of(position, *locale);
     let wanted = card.is_none().then(|| (position.drawn(), *locale));
     let drawn = use_state(|| None);
     {
         let drawn = drawn.setter();
         use_effect_with(wanted.clone(), move |wanted| {
-            if let Some(((scenario, slide), _)) = wanted.clone() {
+            let task = wanted.clone().map(|((scenario, slide), locale)| {
                 let wanted = wanted.clone();
-                let done =
-                    Callback::from(move |drawing| drawn.set(Some((wanted.clone(), drawing))));
-                send.emit(Request::Preview(scenario, slide, done));
-            }
+                draw_then(scenario, slide, locale, move |drawing| {
+                    drawn.set(Some((wanted, drawing)))
+                })
+            });
+            move || drop(task)
         });
     }
     // An outdated drawing is removed at once, so the next one gets a new `Still`.

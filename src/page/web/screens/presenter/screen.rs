@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::card::{Card, Content};
 use crate::app::frame::Frame;
-use crate::app::teaching::context::use_teaching;
 use crate::lesson::slides::SlideKind;
+use crate::web::context::use_teaching;
 use crate::web::screens::presenter::controls_text::PresenterText;
 
 #[derive(PartialEq, Properties)]

@@ -3,8 +3,8 @@
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::app::teaching::context::Drawing;
 use crate::web::platform::paint::paint_still;
+use crate::web::screens::presenter::drawing::Drawing;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

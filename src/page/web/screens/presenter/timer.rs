@@ -3,9 +3,9 @@
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
-use crate::app::teaching::context::use_teaching;
 use crate::i18n::Locale;
 use crate::teaching::stopwatch::{Stopwatch, clock};
+use crate::web::context::use_teaching;
 use crate::web::screens::presenter::controls_text::PresenterText;
 
 const TICK_MS: u32 = 250;

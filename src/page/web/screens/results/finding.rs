@@ -2,15 +2,17 @@
 
 use yew::prelude::*;
 
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::{PlaybackMsg, RunMsg};
 use crate::base::comments;
 use crate::i18n::explain::PageText;
 use crate::i18n::summary::{FindingReport, Moment, RemedyReport, RunReport, SummaryText};
 use crate::i18n::{Locale, clock};
 use crate::playground::fix::FixText;
 use crate::playground::job::text::ToolsText;
+use crate::web::context::use_focus_view;
 use crate::web::screens::workbench::panel::prose;
 use crate::web::widgets::copy::CopyButton;
 use crate::web::widgets::focus;
@@ -26,7 +28,13 @@ fn leaving(on: &Callback<Msg>, messages: Vec<Msg>) -> Callback<MouseEvent> {
 
 /// Returns a click handler that seeks, with the finding's consumer group in the diagram.
 fn showing(found: &FindingReport, seek: Msg, on: &Callback<Msg>) -> Callback<MouseEvent> {
-    leaving(on, [seek].into_iter().chain(found.group.map(Msg::ChooseGroup)).collect())
+    leaving(
+        on,
+        [seek]
+            .into_iter()
+            .chain(found.group.map(|value| Msg::Run(RunMsg::ChooseGroup(value))))
+            .collect(),
+    )
 }
 
 #[derive(PartialEq, Properties)]
@@ -81,7 +89,7 @@ pub(super) fn finding(
 ) -> Html {
     let (text, locale) = (SummaryText(frame.locale), frame.locale);
     let show = found.at_ms.map(|at_ms| {
-        html! { <button class="link" onclick={showing(found, Msg::SeekTime(at_ms), on)}>{ text.show_moment() }</button> }
+        html! { <button class="link" onclick={showing(found, Msg::Playback(PlaybackMsg::SeekTime(at_ms)), on)}>{ text.show_moment() }</button> }
     });
     let (best, others) = found.remedies.split_at(found.remedies.len().min(1));
     html! {
@@ -145,8 +153,11 @@ fn evidence(found: &FindingReport, frame: &Frame, on: &Callback<Msg>) -> Html {
     // A replay of manual actions from the source may number its events differently.
     let has_same_events = frame.written.is_none();
     let fact = |fact: &Moment| {
-        let seek =
-            if has_same_events { Msg::SeekEvent(fact.event) } else { Msg::SeekTime(fact.at_ms) };
+        let seek = if has_same_events {
+            Msg::Run(RunMsg::SeekEvent(fact.event))
+        } else {
+            Msg::Playback(PlaybackMsg::SeekTime(fact.at_ms))
+        };
         let time = clock(fact.at_ms);
         html! {
             <li>

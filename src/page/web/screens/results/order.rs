@@ -8,9 +8,11 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::setup::context::{Request, use_setup};
+use crate::app::msg::{PlaybackMsg, RunMsg};
+use crate::app::setup::context::Request;
 use crate::i18n::order::OrderReport;
 use crate::lesson::luck::LuckText;
+use crate::web::context::use_setup;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, die, icon};
 
@@ -40,10 +42,10 @@ pub(super) fn OrderCard(Props { report, frame, on }: &Props) -> Html {
 
             // A seek returns to the diagram.
             let from_ms = (period.start - LEAD_IN_MS).max(0);
-            on.emit(Msg::SeekTime(from_ms));
-            on.emit(Msg::SetExcerpt(from_ms..period.end));
-            group.iter().for_each(|group| on.emit(Msg::ChooseGroup(group.index())));
-            on.emit(Msg::Play);
+            on.emit(Msg::Playback(PlaybackMsg::SeekTime(from_ms)));
+            on.emit(Msg::Playback(PlaybackMsg::SetExcerpt(from_ms..period.end)));
+            group.iter().for_each(|group| on.emit(Msg::Run(RunMsg::ChooseGroup(group.index()))));
+            on.emit(Msg::Playback(PlaybackMsg::Play));
         })
     };
 

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::{CompareMsg, PlaybackMsg, RunMsg};
 use crate::i18n::explore::ExploreText;
 use crate::i18n::{number, span};
 use crate::playground::job::text::ToolsText;
@@ -81,7 +82,7 @@ pub(super) fn use_search(frame: &Rc<Frame>, on: &Callback<Msg>) -> SearchState {
             let all = verdicts(&frame.core.read().session);
             let mut breaches = all.iter().filter_map(|verdict| verdict.first);
             if let Some(breach) = breaches.find(|breach| breach.at_ms == at_ms) {
-                on.emit(Msg::Tell(breach));
+                on.emit(Msg::Run(RunMsg::Explain(breach)));
             }
         });
     }
@@ -180,7 +181,12 @@ impl SearchState {
             let Some((source, at_ms)) = target.clone() else { return };
             focus::when_drawn("#panel-body");
             opening.replace(target.clone());
-            for msg in [Msg::EndCompare, Msg::RunText(source), Msg::Pause, Msg::SeekTime(at_ms)] {
+            for msg in [
+                Msg::Compare(CompareMsg::End),
+                Msg::Run(RunMsg::RunText(source)),
+                Msg::Playback(PlaybackMsg::Pause),
+                Msg::Playback(PlaybackMsg::SeekTime(at_ms)),
+            ] {
                 on.emit(msg);
             }
         });

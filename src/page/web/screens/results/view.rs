@@ -13,12 +13,14 @@ use super::sizing::{Sizing, SizingInput};
 use super::{Results, use_results};
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::setup::context::{Request, use_setup};
+use crate::app::msg::PlaybackMsg;
+use crate::app::setup::context::Request;
 use crate::i18n::compare::CompareText;
 use crate::i18n::summary::{RunReport, SummaryText};
 use crate::i18n::{Locale, clock};
 use crate::playground::ControlText;
 use crate::playground::job::text::ToolsText;
+use crate::web::context::use_setup;
 use crate::web::screens::export::file_stem;
 use crate::web::screens::workbench::WorkbenchText;
 use crate::web::screens::workbench::comparison::sign;
@@ -55,7 +57,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
     let is_complete = report.is_some() && results.job.is_done();
 
     let end_ms = frame.until_ms;
-    let seek = on.reform(Msg::SeekTime);
+    let seek = on.reform(|value| Msg::Playback(PlaybackMsg::SeekTime(value)));
     let to_end = setup.send.reform(move |_| {
         // A seek returns to the diagram.
         seek.emit(end_ms);
@@ -117,7 +119,7 @@ fn comparison_head(report: &RunReport, frame: &Frame, on: &Callback<Msg>) -> Htm
     let text = CompareText(frame.locale);
     let verdicts = Side::BOTH.into_iter().zip(&report.columns).zip(&report.verdicts);
     let divergence = frame.pair.as_ref().and_then(|pair| pair.first).map(|first| {
-        let onclick = on.reform(move |_: MouseEvent| Msg::SeekTime(first.at_ms));
+        let onclick = on.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::SeekTime(first.at_ms)));
         html! {
             <li>{ text.at(&clock(first.at_ms)) }{ " " }<button class="link" {onclick}>{ SummaryText(frame.locale).show_moment() }</button></li>
         }

@@ -6,10 +6,11 @@ use yew::prelude::*;
 
 use super::use_results;
 use crate::app::frame::Frame;
-use crate::app::setup::context::{Request, use_setup};
+use crate::app::setup::context::Request;
 use crate::i18n::compare::CompareText;
 use crate::i18n::summary::{RunReport, SummaryText};
 use crate::playground::job::text::ToolsText;
+use crate::web::context::use_setup;
 use crate::web::screens::workbench::panel::prose;
 use crate::web::widgets::focus;
 

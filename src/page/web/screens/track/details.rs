@@ -7,10 +7,11 @@ use yew::prelude::*;
 
 use super::items::{Items, loading};
 use super::participants::{HostedFile, ParticipantsText};
-use crate::app::teaching::context::{Purpose, Request, use_teaching};
+use crate::app::teaching::context::{Purpose, Request};
 use crate::i18n::Locale;
 use crate::i18n::tracks::TrackText;
 use crate::teaching::track::{Content, Track, link};
+use crate::web::context::use_teaching;
 use crate::web::platform::clipboard::copy_then;
 use crate::web::screens::export::file_stem;
 use crate::web::screens::presenter::{

@@ -1,14 +1,21 @@
 //! The printable handout of a track.
 
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
 use gloo_events::EventListener;
+use lockstep_sim::base::ids::Ms;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::handout_item::Section;
+use super::handout_item::{Section, illustrated};
 use super::summary::{OrderSummaryText, summary};
-use crate::app::teaching::context::{Handout, Request, use_teaching};
+use crate::app::teaching::context::Request;
 use crate::i18n::Locale;
 use crate::i18n::tracks::{HandoutText, ResultsText, TrackText};
+use crate::teaching::course::Course;
+use crate::web::context::use_teaching;
+use crate::web::screens::presenter::drawing::{Drawing, Task, draw};
 use crate::web::screens::presenter::{
     AddressButton, lacks_address, readable, track_address, with_list,
 };
@@ -16,13 +23,49 @@ use crate::web::widgets::focus;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    pub handout: Handout,
+    pub course: Rc<Course>,
     pub locale: Locale,
+}
+
+/// Drawings by the index of a track's item and their time.
+type Diagrams = BTreeMap<(usize, Ms), Drawing>;
+
+pub(super) struct Handout {
+    pub course: Rc<Course>,
+    /// `None` until they are drawn.
+    pub diagrams: Option<Rc<Diagrams>>,
+}
+
+#[hook]
+fn use_diagrams(course: &Rc<Course>, locale: Locale) -> Option<Rc<Diagrams>> {
+    let drawn = use_state(|| None);
+    let set_drawn = drawn.setter();
+
+    use_effect_with(Rc::clone(course), move |course| {
+        let task = Task::default();
+        let (course, watched) = (Rc::clone(course), Rc::downgrade(&task));
+        yew::platform::spawn_local(async move {
+            let mut diagrams = Diagrams::new();
+            for (index, _) in course.track.lessons() {
+                let Some(scenario) = course.scenario(index) else { continue };
+                for slide in illustrated(&scenario.program) {
+                    let Some(drawing) = draw(scenario, slide, locale, &watched).await else {
+                        return;
+                    };
+                    diagrams.insert((index, slide.at_ms), drawing);
+                }
+            }
+            set_drawn.set(Some(Rc::new(diagrams)));
+        });
+        move || drop(task)
+    });
+    (*drawn).clone()
 }
 
 /// The handout with its toolbar. It covers the page, and is all that gets printed.
 #[component]
-pub(crate) fn HandoutPage(Props { handout, locale }: &Props) -> Html {
+pub(crate) fn HandoutPage(Props { course, locale }: &Props) -> Html {
+    let handout = &Handout { course: Rc::clone(course), diagrams: use_diagrams(course, *locale) };
     let (teaching, locale, track) = (use_teaching(), *locale, &handout.course.track);
     let text = HandoutText(locale);
     let (answers, with_notes) = (use_state(|| false), use_state(|| false));

@@ -3,7 +3,6 @@
 use lockstep_scenario::{Program, Text};
 use yew::prelude::*;
 
-use crate::app::teaching::context::Handout;
 use crate::base::comments;
 use crate::i18n::tracks::HandoutText;
 use crate::i18n::{Locale, span};
@@ -15,6 +14,7 @@ use crate::teaching::notes::notes;
 use crate::teaching::track::{Content, Item, NoteTarget, TextSlide};
 use crate::web::screens::presenter::controls_text::PresenterText;
 use crate::web::screens::presenter::{Still, challenge_address, readable, slide_address, switched};
+use crate::web::screens::track::handout::Handout;
 use crate::web::screens::workbench::panel::prose;
 
 /// Returns the slides that are printed with their diagram: each question, and the last step.

@@ -6,13 +6,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::results::summary_line;
-use crate::app::teaching::context::{Purpose, Request, Teaching, use_teaching};
+use crate::app::teaching::context::{Purpose, Request};
 use crate::i18n::Locale;
 use crate::i18n::picker::PickerText;
 use crate::i18n::tracks::TrackText;
 use crate::lesson::results::Status;
 use crate::lesson::solved::SolvedExercises;
 use crate::teaching::track::{Item, Track};
+use crate::web::context::{Teaching, use_teaching};
 use crate::web::widgets::icon::{Icon, sized};
 use crate::web::widgets::storage::use_stored;
 

@@ -18,6 +18,4 @@ mod unreadable;
 pub(crate) use dialog::dialog_button;
 pub(crate) use dialog::{PickerLinks, TeachingDialog};
 pub(crate) use handout::HandoutPage;
-pub(crate) use handout_item::illustrated;
-pub(crate) use participants::ParticipantsText;
 pub(crate) use summary::OrderSummaryText;

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::items::Items;
-use crate::app::teaching::context::use_teaching;
 use crate::i18n::tracks::TrackText;
 use crate::i18n::{Locale, catalogue};
 use crate::teaching::track::Track;
 use crate::teaching::track::participants::Delivery;
+use crate::web::context::use_teaching;
 use crate::web::screens::workbench::panel::prose;
 use crate::web::widgets::download::save;
 
@@ -21,20 +21,11 @@ catalogue! {
             "Copy link and Save as file include your speaker notes. The link for participants does not.",
             "“复制链接”和“保存为文件”都带有演讲者备注，学员链接不带。";
         save_file = "Save the file for participants", "保存学员文件";
-        damaged =
-            "This address is incomplete or mistyped. Scan the QR code again, or ask your teacher for the link.",
-            "这个地址不完整，或者输错了。请重新扫码，或向讲师索取链接。";
     }
     with {
         host(file: &str) =
             "The link for participants needs a file for this track. Put `{file}`, which has no notes, beside the page's `index.html`. Do so again whenever this name changes.",
             "这条路线的学员链接要配合一个文件使用。请把 `{file}`（不含备注）上传到页面的 `index.html` 所在目录；文件名变了就要重新上传。";
-        missing(file: &str) =
-            "Could not load {file}. Check your connection, or ask your teacher to put that file beside this page. If you have the file, open it under Teach.",
-            "无法加载 {file}。请检查网络，或请讲师把这个文件上传到本页面所在的目录。如果你手上有这个文件，可以在“授课”里打开。";
-        unreadable(file: &str, why: &str) =
-            "{file} is damaged. Ask your teacher to save it again. {why}",
-            "{file} 已损坏，请讲师重新保存并上传。{why}";
     }
 }
 
@@ -48,7 +39,7 @@ pub(super) struct ListProps {
 #[component]
 pub(super) fn List(ListProps { track, locale }: &ListProps) -> Html {
     let text = TrackText(*locale);
-    let missing = use_teaching().missing_lesson.map(|title| text.not_loaded(&title));
+    let missing = use_teaching().state.missing_lesson.map(|title| text.not_loaded(&title));
 
     let (error, content) = match track {
         None => (None, html! { <p class="muted" role="status">{ text.loading() }</p> }),

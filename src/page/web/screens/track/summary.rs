@@ -3,12 +3,13 @@
 use yew::prelude::*;
 
 use super::handout::{print, use_page};
-use crate::app::teaching::context::{Request, use_teaching};
+use crate::app::teaching::context::Request;
 use crate::i18n::Locale;
 use crate::i18n::catalogue;
 use crate::i18n::tracks::{HandoutText, TrackText};
 use crate::lesson::catalogue::listed;
 use crate::teaching::order_conditions::CONDITIONS;
+use crate::web::context::use_teaching;
 use crate::web::screens::presenter::{AddressButton, web_address};
 use crate::web::screens::workbench::panel::prose;
 use crate::web::widgets::dialog::use_dialog;

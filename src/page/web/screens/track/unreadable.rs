@@ -1,12 +1,12 @@
 //! Stored tracks and results that this version cannot parse.
 
+use crate::base::storage;
 use crate::lesson::result_store;
 use yew::prelude::*;
 
 use crate::base::storage::File;
 use crate::i18n::Locale;
 use crate::i18n::tracks::TrackText;
-use crate::teaching::store;
 use crate::web::widgets::storage::text::StorageText;
 use crate::web::widgets::storage::{DeleteButton, download, use_stored};
 
@@ -43,7 +43,7 @@ pub(crate) fn UnreadableResults(&ResultsProps { locale }: &ResultsProps) -> Html
     let render = values.iter().cloned().map(|(key, text, error)| {
         let explanation = StorageText(locale).unreadable_results(&error.message(locale));
         let file = result_store::progress_file(text.clone());
-        html! { <Unreadable {explanation} {file} {locale} ondelete={move |()| store::delete(&key, &text)} /> }
+        html! { <Unreadable {explanation} {file} {locale} ondelete={move |()| storage::remove_if_unchanged(storage::Area::Shared, &key, &text)} /> }
     });
     render.collect()
 }

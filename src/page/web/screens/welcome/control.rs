@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Metrics, Slot};
 use crate::lesson::scenario::lang;
 use crate::lesson::scenes::{Phase, SceneId, Welcome};
+use crate::web::context::use_focus_view;
 use crate::web::diagram::control_layer;
 use crate::web::screens::lesson::replay_icon;
 use crate::web::widgets::icon::{Icon, icon};

@@ -8,15 +8,17 @@ pub(crate) use control::control;
 use tabs::Tabs;
 use yew::prelude::*;
 
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::OpenMsg;
 use crate::i18n::{Locale, catalogue};
 use crate::lesson::catalogue::{FIRST_CORE_LESSON, LessonPosition};
 use crate::lesson::progress::Progress;
 use crate::lesson::scenario::lang;
 use crate::lesson::scenes::{Phase, Tour, Welcome};
 use crate::lesson::stops::Stop;
+use crate::web::context::use_focus_view;
 use crate::web::screens::course::{CourseLink, TeachButton, follow};
 use crate::web::screens::page_header::PageHeader;
 use crate::web::screens::run_page::{Parts, Props};
@@ -76,7 +78,7 @@ struct WaysProps {
 fn Ways(WaysProps { locale, on }: &WaysProps) -> Html {
     let text = WelcomeText(*locale);
     let is_new = *use_memo((), |()| Progress::load() == Progress::default());
-    let learn = on.reform(|_: MouseEvent| Msg::OpenScenario(FIRST_CORE_LESSON.into()));
+    let learn = on.reform(|_: MouseEvent| Msg::Open(OpenMsg::Lesson(FIRST_CORE_LESSON.into())));
     let playground = use_focus_view().on::<MouseEvent>(Request::OpenPlayground);
 
     html! {<>
@@ -109,11 +111,11 @@ fn outcome(frame: &Frame, welcome: Welcome, on: &Callback<Msg>) -> Html {
         let id = place.lesson.id;
         let name = ScenesText(frame.locale).lesson(place.nth, place.lesson.title(frame.locale));
         let on = on.clone();
-        let onclick = follow(move || on.emit(Msg::OpenScenario(id.into())));
+        let onclick = follow(move || on.emit(Msg::Open(OpenMsg::Lesson(id.into()))));
         html! { <a class="text-link" href={format!("#s={id}")} {onclick}>{ name }{ icon(Icon::Right) }</a> }
     });
 
-    let start = on.reform(|_: MouseEvent| Msg::OpenScenario(FIRST_CORE_LESSON.into()));
+    let start = on.reform(|_: MouseEvent| Msg::Open(OpenMsg::Lesson(FIRST_CORE_LESSON.into())));
 
     // The tour must not talk over whatever a screen reader's user is reading.
     let live = if welcome.tour.is_on() { "off" } else { "polite" };

@@ -9,10 +9,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::ScenesText;
-use crate::app::focus_view::context::{Request, use_focus_view};
+use crate::app::focus_view::context::Request;
 use crate::app::msg::Msg;
+use crate::app::msg::PlaybackMsg;
 use crate::i18n::Locale;
 use crate::lesson::scenes::{OUTCOME_MS, Phase, SCENES, SceneFile, Tour, Welcome};
+use crate::web::context::use_focus_view;
 use crate::web::screens::workbench::timeline::text::TransportText;
 use crate::web::widgets::icon::{Icon, icon};
 
@@ -52,7 +54,7 @@ pub(super) fn Tabs(Props { welcome, is_playing, locale, on }: &Props) -> Html {
     html! {
         <nav class={classes!("welcome-tabs", (welcome.tour == Tour::Held).then_some("is-held"))} aria-label={ScenesText(*locale).scenes()}>
             { for SCENES.iter().enumerate().map(tab) }
-            <button class="welcome-play" aria-label={name} title={name} onclick={on.reform(|_| Msg::Toggle)}>{ icon(sign) }</button>
+            <button class="welcome-play" aria-label={name} title={name} onclick={on.reform(|_| Msg::Playback(PlaybackMsg::Toggle))}>{ icon(sign) }</button>
         </nav>
     }
 }

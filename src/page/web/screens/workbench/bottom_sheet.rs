@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::msg::Msg;
+use crate::app::msg::PanelMsg;
 use crate::i18n::Locale;
 use crate::web::widgets::shell_text::Shell;
 
@@ -34,15 +35,15 @@ pub(crate) fn SheetHandle(props: &Props) -> Html {
         let Some(start) = from.borrow_mut().take() else { return };
         let moved = event.client_y() - start;
         if moved > SWIPE_PX {
-            on.emit(Msg::SetPanel(false));
+            on.emit(Msg::Panel(PanelMsg::SetPanel(false)));
         } else {
-            on.emit(Msg::NextStop);
+            on.emit(Msg::Panel(PanelMsg::CycleSheet));
         }
     });
     let press = use_callback(on.clone(), |event: MouseEvent, on| {
         // Keyboard activation fires a click without pointer events.
         if event.detail() == 0 {
-            on.emit(Msg::NextStop);
+            on.emit(Msg::Panel(PanelMsg::CycleSheet));
         }
     });
     let name = if *open { text.close_panel() } else { text.open_panel() };

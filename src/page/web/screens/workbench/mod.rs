@@ -20,6 +20,3 @@ pub(crate) mod verdicts;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {regions::regions, text::WorkbenchText};
-
-/// With more queues, Charts has a lag map.
-pub(crate) const MAX_QUEUES: usize = 12;

@@ -11,6 +11,7 @@ use super::splitter::{Line, Splitter};
 use super::timeline::Timeline;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::PanelMsg;
 use crate::diagram::label_text::LabelText;
 use crate::web::screens::results::ResultsView;
 use crate::web::widgets::highlight::rules;
@@ -43,7 +44,7 @@ pub(crate) fn regions(frame: &Rc<Frame>, on: &Callback<Msg>, on_second: &Callbac
             <Splitter line={Line::Panel} label={text.drag_panel()} />
             <SheetHandle open={frame.panel_open} locale={frame.locale} {on} />
             <Panel frame={focused} on={on_focused} />
-            <button class="icon-button panel-close" aria-label={text.close_panel()} onclick={on.reform(|_| Msg::SetPanel(false))}>{ icon(Icon::Cross) }</button>
+            <button class="icon-button panel-close" aria-label={text.close_panel()} onclick={on.reform(|_| Msg::Panel(PanelMsg::SetPanel(false)))}>{ icon(Icon::Cross) }</button>
         </aside>
         <style>{ highlights }</style>
     </>}

@@ -44,7 +44,7 @@ impl Line {
 /// Applies the persisted sizes.
 pub(crate) fn restore() {
     for line in [Line::Panel, Line::Timeline] {
-        let size = crate::web::platform::storage::read(line.names().1)
+        let size = crate::base::preferences::read(line.names().1)
             .and_then(|size| size.parse::<u32>().ok());
         set(line, size);
     }
@@ -114,7 +114,7 @@ pub(crate) fn Splitter(props: &Props) -> Html {
     });
     let up = use_callback((line, node.clone()), |event: PointerEvent, (line, node)| {
         if let Some(px) = size_at(*line, &event) {
-            crate::web::platform::storage::write(line.names().1, &px.to_string());
+            crate::base::preferences::write(line.names().1, &px.to_string());
             update_aria_value(*line, node);
         }
     });
@@ -150,7 +150,7 @@ const STEP_PX: f64 = 16.0;
 
 /// Sets and persists a region's size; `None` restores the default.
 fn choose(line: Line, px: Option<u32>) {
-    crate::web::platform::storage::write(
+    crate::base::preferences::write(
         line.names().1,
         &px.map(|px| px.to_string()).unwrap_or_default(),
     );

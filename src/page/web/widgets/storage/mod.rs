@@ -8,8 +8,9 @@ use yew::prelude::*;
 
 use super::download::save;
 use crate::app::frame::Frame;
-use crate::base::storage::{File, watch};
+use crate::base::storage::File;
 use crate::lesson::solved::SolvedExercises;
+use crate::web::platform::storage::watch;
 use crate::web::screens::export::file_stem;
 pub(crate) use delete_button::DeleteButton;
 pub(crate) use warning::{PageWarning, StorageWarning};

@@ -5,8 +5,10 @@ use std::rc::Rc;
 use lockstep_scenario::Variant;
 use yew::prelude::*;
 
+use crate::app::address::Against;
 use crate::app::frame::Frame;
-use crate::app::msg::{Against, Msg};
+use crate::app::msg::Msg;
+use crate::app::msg::{CompareMsg, PanelMsg};
 use crate::i18n::compare::CompareText;
 use crate::lesson::catalogue::LessonPosition;
 use crate::web::widgets::dialog::{use_cancel, use_dialog};
@@ -27,14 +29,15 @@ pub(crate) fn CompareMenu(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = CompareText(frame.locale);
     let dialog = use_dialog(frame.compare_open);
-    let oncancel = use_cancel(on, Msg::ToggleCompare);
+    let oncancel = use_cancel(on, Msg::Panel(PanelMsg::ToggleCompare));
     // Compute the applicable variants only while the dialog is open.
     let scenario = (Rc::as_ptr(&frame.scenario) as usize, frame.compare_open);
     let choices = {
         let frame = frame.clone();
         use_memo(scenario, move |(_, open)| if *open { choices(&frame) } else { Vec::new() })
     };
-    let close = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::ToggleCompare));
+    let close =
+        use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::Panel(PanelMsg::ToggleCompare)));
     html! {
         <dialog class="legend-dialog compare-dialog" ref={dialog} aria-label={texts.choose()} {oncancel}>
             <header key="head"><h2>{ texts.open() }</h2><button class="icon-button" aria-label={texts.close_menu()} onclick={close}>{ icon(Icon::Cross) }</button></header>
@@ -42,8 +45,8 @@ pub(crate) fn CompareMenu(props: &Props) -> Html {
                 { for choices.iter().enumerate().map(|(index, (against, name, text))| {
                     let (on, against) = (on.clone(), against.clone());
                     let onclick = Callback::from(move |_: MouseEvent| {
-                        on.emit(Msg::ToggleCompare);
-                        on.emit(Msg::Compare(against.clone()));
+                        on.emit(Msg::Panel(PanelMsg::ToggleCompare));
+                        on.emit(Msg::Compare(CompareMsg::Start(against.clone())));
                     });
                     html! { <li key={index}><button class="menu-item" data-against={*name} {onclick}>{ text.clone() }</button></li> }
                 }) }

@@ -10,9 +10,9 @@ pub(crate) use menu::CompareMenu;
 pub(crate) use view::ComparisonView;
 use yew::prelude::*;
 
+use crate::app::address::Against;
 use crate::app::comparison::frame::ComparisonFrame;
 use crate::app::frame::Frame;
-use crate::app::msg::Against;
 use crate::i18n::Locale;
 use crate::i18n::compare::CompareText;
 use crate::i18n::panel::PanelText;

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::sign;
 use super::view::Props;
 use crate::app::msg::{Msg, Tab};
+use crate::app::msg::{PanelMsg, PlaybackMsg, RunMsg};
 use crate::i18n::clock;
 use crate::i18n::compare::{CompareText, Contrast};
 use crate::playground::fix::FixText;
@@ -40,7 +41,9 @@ pub(crate) fn Summary(props: &Props) -> Html {
         Some(first) => texts.at(&clock(first.at_ms)),
         None => texts.never_part().to_owned(),
     };
-    let go = pair.first.map(|first| props.on.reform(move |_| Msg::SeekTime(first.at_ms)));
+    let go = pair
+        .first
+        .map(|first| props.on.reform(move |_| Msg::Playback(PlaybackMsg::SeekTime(first.at_ms))));
 
     html! {
         <div ref={summary} class="pair-told">
@@ -120,7 +123,7 @@ fn divergence(props: &Props, texts: CompareText) -> Html {
         let on = if side == Side::First { on } else { on_second };
         let on = on.clone();
         let subject = first.subject(side);
-        Callback::from(move |over: bool| on.emit(Msg::Hover(subject.filter(|_| over))))
+        Callback::from(move |over: bool| on.emit(Msg::Run(RunMsg::Hover(subject.filter(|_| over)))))
     };
     html! {
         <section key="part" class="pair-card pair-parting" aria-labelledby="pair-parting">
@@ -192,8 +195,8 @@ fn message(props: &Props, row: &Difference, name: String) -> Html {
     let Some((side, subject)) = msgs.first().copied() else { return html! { { name } } };
     let on = Rc::new(if side == Side::First { on.clone() } else { on_second.clone() });
     let onclick = Callback::from(move |_: MouseEvent| {
-        on.emit(Msg::Select(Some(subject)));
-        on.emit(Msg::OpenTab(Tab::Why));
+        on.emit(Msg::Run(RunMsg::Select(Some(subject))));
+        on.emit(Msg::Panel(PanelMsg::OpenTab(Tab::Why)));
     });
     html! { <button class="link" {onclick}>{ name }</button> }
 }

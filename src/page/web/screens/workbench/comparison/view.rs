@@ -11,6 +11,7 @@ use super::summary::Summary;
 use super::{sign, titles};
 use crate::app::comparison::frame::ComparisonFrame;
 use crate::app::frame::Frame;
+use crate::app::msg::CompareMsg;
 use crate::app::msg::Msg;
 use crate::i18n::compare::CompareText;
 use crate::lesson::stops::Stop;
@@ -82,7 +83,7 @@ pub(crate) fn ComparisonView(props: &Props) -> Html {
             <div key="switch" class="segment pair-switch" role="group" aria-label={texts.one_of()}>
                 { for Side::BOTH.into_iter().zip(&titles).map(|(side, title)| {
                     let on = on.clone();
-                    let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::ShowRun(side)));
+                    let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::Compare(CompareMsg::ShowRun(side))));
                     html! {
                         <button key={side.index()} aria-pressed={(pair.shown == side).to_string()} {onclick}>
                             { sign(side) }<span>{ prose(title) }</span>

@@ -7,6 +7,7 @@ use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::clock;
 use crate::i18n::sentence::Speaker;
 use crate::run::data::RunData;
@@ -39,11 +40,14 @@ pub(crate) fn step(
     let about: Rc<[Subject]> = subjects(&record.fact).into();
     let light = {
         let on = on.clone();
-        move |over: bool| on.emit(Msg::Light(if over { Rc::clone(&about) } else { Rc::default() }))
+        move |over: bool| {
+            on.emit(Msg::Run(RunMsg::Light(if over { Rc::clone(&about) } else { Rc::default() })))
+        }
     };
     let (enter, leave, focus, blur) = (light.clone(), light.clone(), light.clone(), light);
     let (seek, event) = (on.clone(), record.event);
-    let onclick = Callback::from(move |_: MouseEvent| seek.emit(Msg::SeekEvent(event)));
+    let onclick =
+        Callback::from(move |_: MouseEvent| seek.emit(Msg::Run(RunMsg::SeekEvent(event))));
     Some(Step {
         sentence: speaker.recorded(&core.session, record),
         link: html! { <button class="link tick-link" {onclick}>{ clock(record.at_ms) }</button> },

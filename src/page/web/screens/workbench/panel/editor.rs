@@ -3,6 +3,7 @@
 
 use super::completion::{self, Completer, use_completer};
 use super::warnings::warning_list;
+use crate::app::msg::{PlaybackMsg, RunMsg};
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
@@ -109,7 +110,7 @@ pub(crate) fn Editor(props: &Props) -> Html {
                     drafts::record_run(&text);
                 }
                 is_replaced.set(false);
-                on.emit(Msg::RunText(text));
+                on.emit(Msg::Run(RunMsg::RunText(text)));
             } else {
                 check_now.emit(text);
             }
@@ -174,7 +175,7 @@ pub(crate) fn Editor(props: &Props) -> Html {
     };
     let onseek = draft.is_none().then(|| {
         let on = on.clone();
-        Callback::from(move |at_ms: Ms| on.emit(Msg::SeekTime(at_ms)))
+        Callback::from(move |at_ms: Ms| on.emit(Msg::Playback(PlaybackMsg::SeekTime(at_ms))))
     });
     let line =
         problems.get(*index).and_then(|p| text.lines().nth(p.span.line.saturating_sub(1) as usize));

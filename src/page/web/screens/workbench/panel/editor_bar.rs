@@ -3,6 +3,7 @@
 use super::drafts::Change;
 use super::recent::Recent;
 use super::reference::Reference;
+use crate::app::msg::{OpenMsg, PanelMsg};
 use crate::i18n::input;
 use crate::web::widgets::prose::prose;
 use lockstep_scenario::{InputError, Warning};
@@ -65,7 +66,8 @@ pub(crate) fn bar(
     };
     let onfile = {
         let (set, chosen) = (set.clone(), chosen.clone());
-        let too_large = on.reform(|()| Msg::Notice(Notice::FileTooLarge(files::MAX_BYTES)));
+        let too_large =
+            on.reform(|()| Msg::Panel(PanelMsg::Notice(Notice::FileTooLarge(files::MAX_BYTES))));
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let name = input.files().and_then(|files| files.item(0)).map(|file| file.name());
@@ -97,8 +99,9 @@ pub(crate) fn bar(
             set.emit((Change::Edit, lockstep_scenario::format(&text)))
         })
     };
-    let onnew = on.reform(|_: MouseEvent| Msg::New);
-    let onbefore = Callback::from(move |_: MouseEvent| on.emit(Msg::RestorePrevious));
+    let onnew = on.reform(|_: MouseEvent| Msg::Open(OpenMsg::New));
+    let onbefore =
+        Callback::from(move |_: MouseEvent| on.emit(Msg::Open(OpenMsg::RestorePrevious)));
     let problem_text =
         if problems == 1 { one_problem(texts.0).to_owned() } else { texts.problems(problems) };
     let status = match (problems, changed) {

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::OpenMsg;
 use crate::i18n::Locale;
 use crate::i18n::order::OrderWords;
 use crate::i18n::panel::PanelText;
@@ -36,7 +37,7 @@ pub(crate) fn reached_card(
                 let (on, id) = (on.clone(), place.lesson.id);
                 let onclick = Callback::from(move |_: MouseEvent| {
                     focus::panel();
-                    on.emit(Msg::OpenScenario(id.into()));
+                    on.emit(Msg::Open(OpenMsg::Lesson(id.into())));
                 });
                 html! {
                     <button key="next" class="button" {onclick} data-opens={id}>
@@ -68,7 +69,7 @@ pub(super) fn lucky_card(doubt: &Doubt, locale: Locale) -> Html {
 pub(crate) fn last_hint(frame: &Frame) -> Option<String> {
     let goals = frame.scenario.program.goals.iter().enumerate();
     let mut hints = goals.filter_map(|(index, goal)| {
-        let open = frame.given.hints(index).min(goal.hints.len());
+        let open = frame.answers.hints(index).min(goal.hints.len());
         goal.hints.get(open.checked_sub(1)?)
     });
     let language = lang(frame.locale);

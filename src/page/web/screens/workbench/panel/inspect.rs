@@ -9,6 +9,7 @@ use super::fields::{FieldHistory, Line, marked, table};
 use super::inspect_fields::fields_of;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::{Speaker, queue_name};
@@ -111,7 +112,7 @@ pub(crate) fn recent_events(
         list.push(html! {
             <li key={index}>
                 <span>{ frame.scenario.with_labels(&speaker.record(record, None), frame.locale) }</span>
-                <button class="link tick-link" onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::SeekEvent(event)))}>{ clock(record.at_ms) }</button>
+                <button class="link tick-link" onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::Run(RunMsg::SeekEvent(event))))}>{ clock(record.at_ms) }</button>
             </li>
         });
     }

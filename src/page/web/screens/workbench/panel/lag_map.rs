@@ -10,7 +10,9 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::app::frame::Frame;
+use crate::app::frame::MAX_QUEUES;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::diagram::geometry::Rect;
 use crate::diagram::label_text::LabelText;
 use crate::diagram::svg::{Path, subject_id};
@@ -18,7 +20,6 @@ use crate::diagram::text::DiagramText;
 use crate::i18n::number;
 use crate::web::diagram::subject_at;
 use crate::web::screens::actions;
-use crate::web::screens::workbench::MAX_QUEUES;
 use crate::web::widgets::draw::Draw;
 
 /// The CSS class of each of [`STEPS`], followed by that of a stall.
@@ -38,7 +39,7 @@ const MIN_STALL_MS: Ms = 4_000;
 pub(super) fn LagMap(Props { frame, on }: &Props) -> Html {
     let onclick = use_callback(on.clone(), |event: MouseEvent, on| {
         if let Some(subject) = subject_at(&event) {
-            on.emit(Msg::Select(Some(subject)));
+            on.emit(Msg::Run(RunMsg::Select(Some(subject))));
         }
     });
     let oncontextmenu =

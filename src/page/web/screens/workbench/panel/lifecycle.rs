@@ -5,6 +5,7 @@ use lockstep_view::lifecycle::{Lifecycle, State, Visit};
 use yew::prelude::*;
 
 use crate::app::msg::Msg;
+use crate::app::msg::{PlaybackMsg, RunMsg};
 use crate::diagram::lifecycle_text::LifecycleText;
 use crate::diagram::svg::Path;
 use crate::diagram::text::state_name;
@@ -107,7 +108,9 @@ fn node(
     let earlier = life.visits_to(state).rfind(|visit| !starts_at(visit, event, life.now_ms));
     let onclick = earlier.copied().or(latest).map(|visit| {
         on.reform(move |_: MouseEvent| {
-            visit.event.map_or(Msg::SeekTime(visit.from_ms), Msg::SeekEvent)
+            visit.event.map_or(Msg::Playback(PlaybackMsg::SeekTime(visit.from_ms)), |value| {
+                Msg::Run(RunMsg::SeekEvent(value))
+            })
         })
     });
     let is_current = life.visits.last().is_some_and(|visit| visit.state == state);

@@ -17,6 +17,7 @@ use yew::prelude::*;
 use super::lookup;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::log::Log as LogText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::{Locale, clock, number};
@@ -251,14 +252,16 @@ fn line(line: Line, on: &Callback<Msg>) -> Html {
     let Line { key, top, at, event, kind, subject, text, present } = line;
     let hover = |over: bool| {
         let on = on.clone();
-        Callback::from(move |_: PointerEvent| on.emit(Msg::Hover(subject.filter(|_| over))))
+        Callback::from(move |_: PointerEvent| {
+            on.emit(Msg::Run(RunMsg::Hover(subject.filter(|_| over))))
+        })
     };
     let (enter, leave) = (hover(true), hover(false));
     let on = on.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        on.emit(Msg::SeekEvent(event));
+        on.emit(Msg::Run(RunMsg::SeekEvent(event)));
         if subject.is_some() {
-            on.emit(Msg::Select(subject));
+            on.emit(Msg::Run(RunMsg::Select(subject)));
         }
     });
     html! {

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::number;
 use crate::i18n::sentence::Speaker;
 use crate::run::data::RunData;
@@ -32,7 +33,7 @@ pub(crate) fn results(frame: &Frame, run: &RunData, search: &Search, on: &Callba
     };
     let line = |msg: &MsgId| {
         let subject = Some(Subject::Message(*msg));
-        let onclick = on.reform(move |_: MouseEvent| Msg::Select(subject));
+        let onclick = on.reform(move |_: MouseEvent| Msg::Run(RunMsg::Select(subject)));
         let properties = properties(&world.shared, *msg, text);
         html! {
             <li key={msg.0}>

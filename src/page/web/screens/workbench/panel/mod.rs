@@ -10,9 +10,10 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::frame::Frame;
+use crate::app::msg::PanelMsg;
 use crate::app::msg::{Msg, Tab};
-use crate::app::setup::context::use_setup;
 use crate::i18n::panel::PanelText;
+use crate::web::context::use_setup;
 
 mod cause_chain;
 mod charts;
@@ -110,7 +111,7 @@ pub(crate) fn Panel(props: &Props) -> Html {
         // Scroll to the top when the content changes.
         let body = body.clone();
         let selected = frame.selection.filter(|_| content == Tab::Why);
-        let broken = frame.told.as_ref().map(|violation| Rc::as_ptr(violation) as usize);
+        let broken = frame.violation.as_ref().map(|violation| Rc::as_ptr(violation) as usize);
         use_effect_with((content, selected, broken), move |_| {
             if let Some(body) = body.cast::<HtmlElement>() {
                 body.set_scroll_top(0);
@@ -165,7 +166,7 @@ fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Optio
             drafts::migrate(&lesson.id, &lesson.text);
             draft.set(drafts::kept(running).map(|text| Draft { text: text.into() }));
             if drafts::was_open(running) {
-                on.emit(Msg::OpenTab(Tab::Scenario));
+                on.emit(Msg::Panel(PanelMsg::OpenTab(Tab::Scenario)));
             } else if last.is_some() {
                 drafts::close();
             }
@@ -218,7 +219,7 @@ fn tabs(tab: Tab, texts: PanelText, list: &NodeRef, on: &Callback<Msg>) -> Html 
             };
             event.prevent_default();
             event.stop_propagation();
-            on.emit(Msg::OpenTab(TABS[to]));
+            on.emit(Msg::Panel(PanelMsg::OpenTab(TABS[to])));
             let button = list
                 .cast::<HtmlElement>()
                 .and_then(|list| list.children().item(to as u32))
@@ -236,7 +237,7 @@ fn tabs(tab: Tab, texts: PanelText, list: &NodeRef, on: &Callback<Msg>) -> Html 
                 html! {
                     <button key={each.word()} id={format!("tab-{}", each.word())} role="tab" aria-selected={(each == button(tab)).to_string()}
                         aria-controls="panel-body" tabindex={if each == button(tab) { "0" } else { "-1" }}
-                        onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::OpenTab(each)))}>
+                        onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::Panel(PanelMsg::OpenTab(each))))}>
                         { name(each, texts) }
                     </button>
                 }

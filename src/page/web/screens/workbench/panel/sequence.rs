@@ -13,10 +13,12 @@ use yew::prelude::*;
 use super::throttle::use_throttled_frame;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::setup::context::{Request, use_setup};
+use crate::app::msg::RunMsg;
+use crate::app::setup::context::Request;
 use crate::i18n::Locale;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::sequence::{Diagram, SequenceText};
+use crate::web::context::use_setup;
 use crate::web::screens::export::{file_stem, sequence};
 use crate::web::widgets::copy::CopyButton;
 use crate::web::widgets::download::save;
@@ -135,7 +137,8 @@ pub(super) fn Requests(props: &Props) -> Html {
         .iter()
         .map(|one| Choice { text: name(one).into(), chosen: Some(*one) == subject })
         .collect();
-    let onchoose = props.on.reform(move |index: usize| Msg::Select(choices.get(index).copied()));
+    let onchoose =
+        props.on.reform(move |index: usize| Msg::Run(RunMsg::Select(choices.get(index).copied())));
     let shown = diagram.clone().filter(|_| count > 0);
     let onsave = shown.clone().map(|diagram| {
         let language = frame.locale.tag();

@@ -12,12 +12,13 @@ use lockstep_sim::session::Session;
 use yew::prelude::*;
 
 use super::expectations::{Checked, verdict_views};
+use crate::base::progress::{Progress, Task};
 use crate::base::slice::{EVENTS_PER_UNIT, FIRST_SLICE_MS, SLICE_MS, Slice, Status, percent};
 use crate::i18n::{Locale, clock, number};
 use crate::lesson::luck::{Doubt, GoalCheck, Standing};
 use crate::lesson::scenario::Scenario;
 use crate::web::platform::real_time;
-use crate::web::widgets::progress::{Progress, Task, TaskProgress};
+use crate::web::widgets::progress::TaskProgress;
 use crate::web::widgets::progress_text::ProgressText;
 
 /// Debounce delay before the source is checked, in ms.

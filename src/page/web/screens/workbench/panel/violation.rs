@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::cause_chain::step;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::clock;
 use crate::i18n::explain::{BrokenText, RuleText};
 use crate::i18n::sentence::Speaker;
@@ -26,7 +27,7 @@ pub(crate) fn broken(frame: &Frame, violation: &Rc<SelectedViolation>, on: &Call
     let two = !story.earlier.is_empty();
     let back = {
         let (on, event) = (on.clone(), violation.event());
-        Callback::from(move |_: MouseEvent| on.emit(Msg::SeekEvent(event)))
+        Callback::from(move |_: MouseEvent| on.emit(Msg::Run(RunMsg::SeekEvent(event))))
     };
     // Show the root cause in only one of the two chains.
     let is_new = |cause: &&CausalFact| !(cause.fact == story.step && story.later.contains(cause));

@@ -19,10 +19,9 @@ use super::inspect::{inspect, title_of};
 use super::legend::{self, Legend};
 use super::lifecycle::diagram;
 use super::{Props, subject};
-use crate::app::focus_view::context::use_focus_view;
 use crate::app::frame::Frame;
+use crate::app::msg::PanelMsg;
 use crate::app::msg::{Msg, Tab};
-use crate::app::playground::context::use_playground;
 use crate::base::message::MessageState;
 use crate::diagram::lifecycle_text::LifecycleText;
 use crate::i18n::clock;
@@ -30,6 +29,8 @@ use crate::i18n::explain::RuleText;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
 use crate::run::data::RunData;
+use crate::web::context::use_focus_view;
+use crate::web::context::use_playground;
 use crate::web::diagram::LifecycleStrip;
 use crate::web::screens::workbench::WorkbenchText;
 use crate::web::screens::workbench::verdicts::violations;
@@ -50,7 +51,7 @@ pub(super) fn WhyTab(Props { frame, on }: &Props) -> Html {
     let is_kept = kept.is_some();
 
     let content = kept.unwrap_or_else(|| {
-        if let Some(violation) = &frame.told {
+        if let Some(violation) = &frame.violation {
             return super::violation::broken(frame, violation, on);
         }
 
@@ -124,7 +125,9 @@ fn explain(
     drop(index);
 
     let has_fields = frame.tab == Tab::Inspect;
-    let toggle = on.reform(move |_| Msg::OpenTab(if has_fields { Tab::Why } else { Tab::Inspect }));
+    let toggle = on.reform(move |_| {
+        Msg::Panel(PanelMsg::OpenTab(if has_fields { Tab::Why } else { Tab::Inspect }))
+    });
     let values = explanation.values.iter().filter(|value| value.name != ValueName::Stored);
     let values = values.map(|value| Line {
         name: speaker.value_name(value).into(),

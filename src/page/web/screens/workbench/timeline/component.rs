@@ -20,6 +20,7 @@ use super::ruler::{Lines, Ruler};
 use super::{SharedView, comparison, paint, pointer, size};
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::diagram::svg::subject_id;
 use crate::i18n::{clock, number};
 use crate::web::platform::paint::use_painter;
@@ -215,15 +216,14 @@ fn use_rewind(frame: &Frame, view: &SharedView, again: &Callback<()>) {
 #[hook]
 fn use_arrangement() -> (Arrangement, Callback<usize>) {
     let chosen = use_state(|| {
-        let index = crate::web::platform::storage::read(ROWS)
-            .and_then(|index| index.parse().ok())
-            .unwrap_or(0);
+        let index =
+            crate::base::preferences::read(ROWS).and_then(|index| index.parse().ok()).unwrap_or(0);
         ARRANGEMENTS.get::<usize>(index).copied().unwrap_or_default()
     });
     let arrangement = *chosen;
     let choose = use_callback((), move |index: usize, ()| {
         if let Some(arrangement) = ARRANGEMENTS.get(index) {
-            crate::web::platform::storage::write(ROWS, &index.to_string());
+            crate::base::preferences::write(ROWS, &index.to_string());
             chosen.set(*arrangement);
         }
     });
@@ -264,7 +264,7 @@ fn name(row: &PairRow, on: &Callback<Msg>) -> Html {
     );
     html! {
         <button key={key(row)} {class} data-subject={subject_id(label.subject)} data-run={(row.side == Some(Side::Second)).then_some("2")}
-            title={label.full.clone()} tabindex="-1" onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::Select(subject)))}>
+            title={label.full.clone()} tabindex="-1" onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::Run(RunMsg::Select(subject))))}>
             <b>{ label.name.clone() }</b>
             { comparison::signs(row) }
             <span class={classes!(label.lags.then_some("lags"))}>{ label.lag.clone() }</span>

@@ -6,9 +6,9 @@ use lockstep_sim::base::ids::TopicId;
 use lockstep_sim::runtime::names::TopicUse;
 use yew::prelude::*;
 
-use crate::app::focus_view::context::use_focus_view;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::{PanelMsg, PlaybackMsg, RunMsg, SettingMsg};
 use crate::base::clock::SPEEDS;
 use crate::i18n::Locale;
 use crate::i18n::compare::CompareText;
@@ -16,6 +16,7 @@ use crate::i18n::number;
 use crate::i18n::sentence::Speaker;
 use crate::player::{StepSize, StopAt};
 use crate::run::guide::GUIDED;
+use crate::web::context::use_focus_view;
 use crate::web::diagram;
 use crate::web::platform::paint::Timed;
 use crate::web::screens::page_header::Menu;
@@ -55,14 +56,14 @@ pub(super) fn Heading(Props { frame, zoom, rows, on }: &Props) -> Html {
     html! {
         <div class="tl-heading">
             <h2>{ TimelineText(locale).label() }</h2>
-            <button class="button transport-back" aria-label={back} title={back} onclick={on.reform(move |_| Msg::StepBack(step))}>{ icon(Icon::Back) }<span>{ back }</span></button>
-            <button class="button transport-forward" aria-label={forward} title={forward} onclick={on.reform(move |_| Msg::StepForward(step))}>{ icon(Icon::Forward) }<span>{ forward }</span></button>
+            <button class="button transport-back" aria-label={back} title={back} onclick={on.reform(move |_| Msg::Playback(PlaybackMsg::StepBack(step)))}>{ icon(Icon::Back) }<span>{ back }</span></button>
+            <button class="button transport-forward" aria-label={forward} title={forward} onclick={on.reform(move |_| Msg::Playback(PlaybackMsg::StepForward(step)))}>{ icon(Icon::Forward) }<span>{ forward }</span></button>
             <span class="clock-event">{ text.event(&number(frame.event.into())) }</span>
             <span class="tl-event" title={event.clone()}>{ event }</span>
             <span class="tl-clock" data-timed={Timed::Clock.value()}></span>
             { zoom.clone() }
             <Tools {locale} {step} stop={frame.stop} speed={is_lesson.then_some(speed)} {is_marked} has_bookmarks={!frame.bookmarks.is_empty()} shown={Shown::of(frame)} rows={rows.clone()} {on} />
-            <button class="button panel-button" aria-expanded={is_open.to_string()} aria-label={Shell(locale).open_panel()} onclick={on.reform(move |_| Msg::SetPanel(!is_open))}>
+            <button class="button panel-button" aria-expanded={is_open.to_string()} aria-label={Shell(locale).open_panel()} onclick={on.reform(move |_| Msg::Panel(PanelMsg::SetPanel(!is_open)))}>
                 { icon(Icon::Menu) }{ WorkbenchText(locale).panel() }
             </button>
         </div>
@@ -152,22 +153,22 @@ fn Tools(props: &ToolsProps) -> Html {
 
     html! {
         <Menu id="tools-menu" name={own.tools()} class="tools-button" face={html! { <>{ own.tools() }{ icon(Icon::Chevron) }</> }}>
-            <>if let Some(speed) = *speed { { choice(text.speed(), &speeds, speed, &on.reform(Msg::SetSpeed)) } }</>
-            { choice(text.step_by(), &steps, *step, &on.reform(Msg::SetStep)) }
-            { choice(text.stop_at(), &stops, *stop, &on.reform(Msg::SetStop)) }
+            <>if let Some(speed) = *speed { { choice(text.speed(), &speeds, speed, &on.reform(|value| Msg::Playback(PlaybackMsg::SetSpeed(value)))) } }</>
+            { choice(text.step_by(), &steps, *step, &on.reform(|value| Msg::Playback(PlaybackMsg::SetStep(value)))) }
+            { choice(text.stop_at(), &stops, *stop, &on.reform(|value| Msg::Playback(PlaybackMsg::SetStop(value)))) }
             { row(TimelineText(*locale).rows(), rows.clone()) }
-            <>if shown.groups.len() > 1 { { choice(own.group(), &shown.groups, shown.group, &on.reform(Msg::ChooseGroup)) } }</>
-            <>if let Some(topic) = shown.topic.filter(|_| shown.topics.len() > 1) { { choice(own.topic(), &shown.topics, topic, &on.reform(Msg::ChooseTopic)) } }</>
+            <>if shown.groups.len() > 1 { { choice(own.group(), &shown.groups, shown.group, &on.reform(|value| Msg::Run(RunMsg::ChooseGroup(value)))) } }</>
+            <>if let Some(topic) = shown.topic.filter(|_| shown.topics.len() > 1) { { choice(own.topic(), &shown.topics, topic, &on.reform(|value| Msg::Run(RunMsg::ChooseTopic(value)))) } }</>
             <hr />
-            { item(text.next_due(), "N", Msg::NextDue) }
-            { item(if *is_marked { own.remove_bookmark() } else { own.add_bookmark() }, "M", Msg::Bookmark) }
+            { item(text.next_due(), "N", Msg::Playback(PlaybackMsg::NextDue)) }
+            { item(if *is_marked { own.remove_bookmark() } else { own.add_bookmark() }, "M", Msg::Playback(PlaybackMsg::Bookmark)) }
             <div hidden={!has_bookmarks}>
-                { item(own.previous_bookmark(), ",", Msg::SeekBookmark(false)) }
-                { item(own.next_bookmark(), ".", Msg::SeekBookmark(true)) }
+                { item(own.previous_bookmark(), ",", Msg::Playback(PlaybackMsg::SeekBookmark(false))) }
+                { item(own.next_bookmark(), ".", Msg::Playback(PlaybackMsg::SeekBookmark(true))) }
             </div>
             <hr />
-            { item(KeysText(*locale).legend(), "L", Msg::ToggleLegend) }
-            { item(CompareText(*locale).open_menu(), "C", Msg::ToggleCompare) }
+            { item(KeysText(*locale).legend(), "L", Msg::Setting(SettingMsg::ToggleLegend)) }
+            { item(CompareText(*locale).open_menu(), "C", Msg::Panel(PanelMsg::ToggleCompare)) }
         </Menu>
     }
 }

@@ -14,6 +14,7 @@ use super::row::Sheet;
 use super::rows::TimerView;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::PlaybackMsg;
 use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
@@ -264,7 +265,7 @@ pub(crate) fn marks(
         <div class="tl-marks">
             <span key="name" class="tl-marks-name">{ texts.steps() }</span>
             <button key="mark" class="tl-mark-now" aria-label={texts.bookmark_now()} title={texts.bookmark_now()}
-                aria-pressed={marked.to_string()} onclick={on.reform(|_: MouseEvent| Msg::Bookmark)}>{ icon(Icon::Flag) }</button>
+                aria-pressed={marked.to_string()} onclick={on.reform(|_: MouseEvent| Msg::Playback(PlaybackMsg::Bookmark))}>{ icon(Icon::Flag) }</button>
             <div key="window" class="tl-marks-window" onfocusin={onfocusin.clone()}>
                 <div class="tl-sheet">
                     { for marks.iter().enumerate().map(|(index, mark)| render_mark(view, texts, on, index, mark)) }
@@ -311,7 +312,7 @@ fn render_mark(
             let (style, place) = (format!("left:{}px", Px(x)), format!("{} {}", Px(x), Px(half)));
             html! {
                 <button key={format!("b{}", steps.first)} {class} {style} data-mark={place} data-at={mark.at_ms.to_string()}
-                    aria-label={steps.text.clone()} title={steps.text.clone()} onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::SeekStep(next)))}>
+                    aria-label={steps.text.clone()} title={steps.text.clone()} onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::Playback(PlaybackMsg::SeekStep(next))))}>
                     { name }
                 </button>
             }
@@ -321,7 +322,7 @@ fn render_mark(
             let title = texts.bookmark(&clock(at_ms));
             html! {
                 <button key={format!("m{at_ms}")} class="tl-bookmark" {style} data-mark={place(HALF_PX[2])} data-at={at_ms.to_string()} aria-label={title.clone()} {title}
-                    onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::SeekTime(at_ms)))}>{ icon(Icon::Flag) }</button>
+                    onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::Playback(PlaybackMsg::SeekTime(at_ms))))}>{ icon(Icon::Flag) }</button>
             }
         }
         MarkLook::Tick(word) => tick(word, format!("t{index}-{}", mark.at_ms), "tl-mark"),

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use super::SharedView;
 use crate::app::msg::{Msg, Tab};
+use crate::app::msg::{PanelMsg, PlaybackMsg, RunMsg};
 use crate::diagram::svg::subject_of;
 use crate::web::platform::viewport;
 use crate::web::screens::actions;
@@ -196,7 +197,7 @@ impl HandlerState {
     fn seek(&self, client_x: i32) {
         if let Some(share) = self.share(client_x) {
             let at_ms = self.view.borrow_mut().point_at(share);
-            self.on.emit(Msg::Scrub(at_ms));
+            self.on.emit(Msg::Playback(PlaybackMsg::Scrub(at_ms)));
         }
     }
 
@@ -251,8 +252,8 @@ impl HandlerState {
         if let (true, Some((msg, second))) =
             (drag.active && event.type_() == "pointerup", drag.on_bar)
         {
-            self.on_run(second).emit(Msg::Select(Some(Subject::Message(msg))));
-            self.on.emit(Msg::OpenTab(Tab::Why));
+            self.on_run(second).emit(Msg::Run(RunMsg::Select(Some(Subject::Message(msg)))));
+            self.on.emit(Msg::Panel(PanelMsg::OpenTab(Tab::Why)));
         }
     }
 
@@ -261,7 +262,7 @@ impl HandlerState {
     fn twice(&self, event: MouseEvent) {
         let bar = || self.pressed.get().map(|(msg, second)| (Subject::Message(msg), second));
         if let Some((subject, second)) = name_of(&event).or_else(bar) {
-            self.on_run(second).emit(Msg::Zoom(subject));
+            self.on_run(second).emit(Msg::Run(RunMsg::Zoom(subject)));
         }
     }
 
@@ -290,10 +291,10 @@ impl HandlerState {
             return;
         }
         if let Some((_, second)) = before {
-            self.on_run(second).emit(Msg::Hover(None));
+            self.on_run(second).emit(Msg::Run(RunMsg::Hover(None)));
         }
         if let Some((msg, second)) = bar {
-            self.on_run(second).emit(Msg::Hover(Some(Subject::Message(msg))));
+            self.on_run(second).emit(Msg::Run(RunMsg::Hover(Some(Subject::Message(msg)))));
         }
     }
 

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::{LIST, is_checked};
 use crate::app::msg::{Msg, Tab};
+use crate::app::msg::{PanelMsg, RunMsg};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::{Locale, clock};
 use crate::run::data::RunHandle;
@@ -85,10 +86,17 @@ fn row(speaker: &Speaker<'_>, verdict: &Verdict, disorder: Disorder, on: &Callba
 fn link(speaker: &Speaker<'_>, verdict: &Verdict, on: &Callback<Msg>) -> Html {
     let name = speaker.guarantee(verdict.guarantee);
     let (at_ms, messages): (Ms, Vec<Msg>) = if let Some(first) = verdict.first {
-        (first.at_ms, vec![Msg::Tell(first)])
+        (first.at_ms, vec![Msg::Run(RunMsg::Explain(first))])
     } else if let Some(first) = verdict.first_again {
         let again = Some(Subject::Message(first.msg));
-        (first.at_ms, vec![Msg::SeekEvent(first.event), Msg::Select(again), Msg::OpenTab(Tab::Why)])
+        (
+            first.at_ms,
+            vec![
+                Msg::Run(RunMsg::SeekEvent(first.event)),
+                Msg::Run(RunMsg::Select(again)),
+                Msg::Panel(PanelMsg::OpenTab(Tab::Why)),
+            ],
+        )
     } else {
         return Html::default();
     };

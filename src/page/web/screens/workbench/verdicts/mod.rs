@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::number;
 use crate::i18n::sentence::Speaker;
 use crate::web::platform::embed::is_embedded;
@@ -79,7 +80,7 @@ pub(super) fn violations(frame: &Frame, on: &Callback<Msg>) -> Html {
 fn violation_buttons(broken: &[(String, Breach)], on: &Callback<Msg>) -> Html {
     let button = |(words, breach): &(String, Breach)| {
         let breach = *breach;
-        html! { <button class="chip broken" onclick={on.reform(move |_| Msg::Tell(breach))}>{ icon(Icon::Broken) }{ words }</button> }
+        html! { <button class="chip broken" onclick={on.reform(move |_| Msg::Run(RunMsg::Explain(breach)))}>{ icon(Icon::Broken) }{ words }</button> }
     };
     broken.iter().map(button).collect()
 }

@@ -13,6 +13,7 @@ use super::throttle::use_throttled_frame;
 use super::views::{TableCell, card, fits_two_columns, table};
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::PlaybackMsg;
 use crate::i18n::{Locale, clock, number};
 use crate::web::platform::viewport;
 use crate::web::screens::workbench::panel::views_text::{ChartsText, ViewsText};
@@ -221,7 +222,7 @@ fn plot(chart: &Chart, on: &Callback<Msg>, cursor: &UseStateHandle<Option<Ms>>) 
         let on = on.clone();
         Callback::from(move |event: MouseEvent| {
             if let Some(at_ms) = at(&event) {
-                on.emit(Msg::SeekTime(at_ms));
+                on.emit(Msg::Playback(PlaybackMsg::SeekTime(at_ms)));
             }
         })
     };
@@ -283,5 +284,8 @@ fn drawing(charts: &[Chart]) -> String {
 /// Returns a table cell that seeks to `at_ms` when clicked.
 pub(crate) fn instant(at_ms: Ms, on: &Callback<Msg>) -> TableCell {
     let on = on.clone();
-    TableCell::Press(clock(at_ms), Callback::from(move |_| on.emit(Msg::SeekTime(at_ms))))
+    TableCell::Press(
+        clock(at_ms),
+        Callback::from(move |_| on.emit(Msg::Playback(PlaybackMsg::SeekTime(at_ms)))),
+    )
 }

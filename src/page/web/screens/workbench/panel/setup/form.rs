@@ -10,12 +10,14 @@ use super::pending::{self, Input};
 use super::section::Cards;
 use super::traffic::TrafficCard;
 use super::{Props, submit};
-use crate::app::focus_view::context::use_focus_view;
 use crate::app::msg::Msg;
-use crate::app::setup::context::{Request, use_setup};
+use crate::app::msg::{PanelMsg, RunMsg};
+use crate::app::setup::context::Request;
 use crate::i18n::setup::{SetupText, presets};
 use crate::playground::setup_form::{Preview, TrafficFields};
 use crate::playground::source_with;
+use crate::web::context::use_focus_view;
+use crate::web::context::use_setup;
 use crate::web::diagram::select;
 use crate::web::screens::workbench::panel::goal::last_hint;
 use crate::web::screens::workbench::panel::prose;
@@ -40,7 +42,7 @@ pub(super) fn SetupForm(props: &Props) -> Html {
         (frame.side, on.clone(), view.send),
         |subject: Option<Subject>, (side, on, send)| {
             // A drawer would cover the card.
-            on.emit(Msg::SetPanel(false));
+            on.emit(Msg::Panel(PanelMsg::SetPanel(false)));
             select(subject.map(ActionTarget::Subject), *side, on, send);
         },
     );
@@ -119,7 +121,7 @@ pub(super) fn SetupForm(props: &Props) -> Html {
                         submit(&frame, &on, &send, Request::Continue(source.into()));
                     }
                     None if commands.is_empty() => {}
-                    None => on.emit(Msg::Do(commands.into())),
+                    None => on.emit(Msg::Run(RunMsg::Do(commands.into()))),
                 }
                 Ok(())
             };

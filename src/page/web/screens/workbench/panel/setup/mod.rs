@@ -15,8 +15,10 @@ use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::{Msg, Tab};
-use crate::app::setup::context::{Request, use_setup};
+use crate::app::msg::{PanelMsg, RunMsg};
+use crate::app::setup::context::Request;
 use crate::i18n::setup::SetupText;
+use crate::web::context::use_setup;
 pub(crate) use field::Field;
 pub(super) use pending::{Input, use_input};
 
@@ -50,9 +52,9 @@ pub(super) fn ScenarioTab(props: &Props) -> Html {
             <div class="scenario-bar">
                 <div class="segment" role="group" aria-label={text.views()}>
                     <button aria-pressed={shows_setup.to_string()} onclick={request(Request::ShowSetup)} data-testid="show-setup">{ text.setup() }</button>
-                    <button aria-pressed={(!shows_setup).to_string()} onclick={on.reform(|_| Msg::OpenTab(Tab::Scenario))} data-testid="show-source">{ text.source() }</button>
+                    <button aria-pressed={(!shows_setup).to_string()} onclick={on.reform(|_| Msg::Panel(PanelMsg::OpenTab(Tab::Scenario)))} data-testid="show-source">{ text.source() }</button>
                 </div>
-                <button class="button small" aria-disabled={(!can_undo).to_string()} onclick={on.reform(|_| Msg::TakeBack)} data-testid="undo">{ text.undo() }</button>
+                <button class="button small" aria-disabled={(!can_undo).to_string()} onclick={on.reform(|_| Msg::Run(RunMsg::Undo))} data-testid="undo">{ text.undo() }</button>
                 <button class="button small" aria-disabled={(!can_redo).to_string()} onclick={redo} data-testid="redo">{ text.redo() }</button>
             </div>
             if shows_setup {
@@ -69,7 +71,9 @@ pub(super) fn ScenarioTab(props: &Props) -> Html {
 pub(super) fn use_tab_callback(on: &Callback<Msg>) -> Callback<Msg> {
     let (setup, on) = (use_setup(), on.clone());
     Callback::from(move |msg| match msg {
-        Msg::OpenTab(Tab::Scenario) if setup.shows_setup => setup.send.emit(Request::ShowSetup),
+        Msg::Panel(PanelMsg::OpenTab(Tab::Scenario)) if setup.shows_setup => {
+            setup.send.emit(Request::ShowSetup)
+        }
         msg => on.emit(msg),
     })
 }
@@ -80,7 +84,7 @@ fn submit(frame: &Frame, on: &Callback<Msg>, send: &Callback<Request>, request: 
         (
             Some(Side::Second),
             Request::Restart(text) | Request::Continue(text) | Request::Open(text),
-        ) => on.emit(Msg::RunText(text)),
+        ) => on.emit(Msg::Run(RunMsg::RunText(text))),
         (_, request) => send.emit(request),
     }
 }

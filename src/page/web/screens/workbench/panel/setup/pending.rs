@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::import::ImportInput;
 use crate::app::frame::Frame;
-use crate::app::setup::context::use_setup;
+use crate::base::preferences::{read_for_tab, write_for_tab};
 use crate::playground::setup_form::FormInput;
-use crate::web::platform::storage::{read_for_tab, write_for_tab};
+use crate::web::context::use_setup;
 
 /// Session storage key of the form's input.
 const KEY: &str = "lockstep.setup";

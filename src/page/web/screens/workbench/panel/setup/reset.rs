@@ -13,6 +13,7 @@ use yew::prelude::*;
 use super::field::Field;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
+use crate::app::msg::RunMsg;
 use crate::i18n::setup::SetupText;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -33,7 +34,7 @@ pub(super) fn ResetOffsets(Props { frame, on, group }: &Props) -> Html {
         return Html::default();
     }
     let reset = match time_ms {
-        Some(_) => on.reform(move |()| Msg::Do(Rc::clone(&commands))),
+        Some(_) => on.reform(move |()| Msg::Run(RunMsg::Do(Rc::clone(&commands)))),
         None => Callback::noop(),
     };
     // Enter would otherwise submit the form around the control.

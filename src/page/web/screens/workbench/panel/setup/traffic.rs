@@ -12,11 +12,13 @@ use super::pending::Input;
 use super::submit;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
-use crate::app::setup::context::{Request, use_setup};
+use crate::app::msg::PlaybackMsg;
+use crate::app::setup::context::Request;
 use crate::i18n::clock;
 use crate::i18n::setup::SetupText;
 use crate::i18n::sweep::percent;
 use crate::playground::setup_form::{MAX_GROUPS, TrafficFields, TrafficInput};
+use crate::web::context::use_setup;
 use crate::web::screens::workbench::panel::prose;
 use crate::web::widgets::focus;
 
@@ -74,7 +76,7 @@ pub(super) fn TrafficCard(props: &Props) -> Html {
                 input.set(input.with(|form| form.traffic.is_pending = false));
                 submit(&frame, &on, &send, Request::Continue(edited.into()));
                 if is_on {
-                    on.emit(Msg::Play);
+                    on.emit(Msg::Playback(PlaybackMsg::Play));
                 }
             }
         })

@@ -2,13 +2,15 @@
 
 use std::rc::Rc;
 
-use super::Root;
-use super::link::Entry;
-use crate::app::msg::{Against, Msg};
+use super::App;
+use super::address::Entry;
+use crate::app::address::Against;
+use crate::app::msg::CompareMsg;
+use crate::app::msg::Msg;
 use crate::base::history::Version;
 use crate::player::Effect;
 
-impl Root {
+impl App {
     /// Opens another version of the source.
     pub(super) fn reopen(&mut self, version: &Version) {
         self.play.reopen(version);
@@ -25,17 +27,17 @@ impl Root {
     fn apply_effect(&mut self, effect: Effect) {
         match effect {
             Effect::Reopened { replaced, keeps_selection } => {
-                let view = (self.state.selection, self.state.group, self.state.topic);
+                let view = (self.run_view.selection, self.run_view.group, self.run_view.topic);
                 self.reset_view(replaced);
                 self.keep_panel();
                 if keeps_selection {
-                    (self.state.selection, self.state.group, self.state.topic) = view;
+                    (self.run_view.selection, self.run_view.group, self.run_view.topic) = view;
                 }
                 self.setup.opened = Some(Rc::clone(self.play.scenario()));
             }
             Effect::Compare(source) => {
                 let is_playing = self.play.is_playing();
-                self.act(Msg::Compare(Against::Text(source)));
+                self.act(Msg::Compare(CompareMsg::Start(Against::Text(source))));
                 self.play.set_playing(is_playing);
             }
             Effect::Address { at_ms, is_new_entry } => {
@@ -47,7 +49,7 @@ impl Root {
                 self.state.done = Some(action);
             }
             Effect::Edited { replaced } => self.add_to_recent(Some(&replaced)),
-            Effect::ShowGroup(group) => self.state.group = group,
+            Effect::ShowGroup(group) => self.run_view.group = group,
             Effect::Uncover => {
                 self.close_card();
                 self.state.goes_on = false;
@@ -56,7 +58,7 @@ impl Root {
     }
 
     /// Saves the position before a change that may add an entry to the browser's history.
-    pub(super) fn save_unchanged_position(&self) {
+    pub(super) fn save_unchanged_position(&mut self) {
         if !self.play.is_playground() && !self.play.has_manual_actions() {
             self.save_position();
         }

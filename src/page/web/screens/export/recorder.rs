@@ -5,54 +5,35 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 use yew::Callback;
 
-use super::drawing::OffscreenRun;
-use crate::app::Root;
+use crate::app::frame::Frame;
 use crate::lesson::scenario::Scenario;
 use crate::lesson::stops::Stop;
+use crate::run::opened::Opened;
 use crate::teaching::clip::{Caption, ClipRange, ClipStatus, MAX_CLIP_MINUTES};
 use crate::web::diagram::motion_text;
 use crate::web::screens::export::ClipWriter;
+use crate::web::screens::presenter::drawing::{OffscreenRun, Task};
 
 const FRAME_MS: u32 = 80;
 
-impl Root {
-    pub(super) fn save_clip(&mut self, range: ClipRange, report: Callback<ClipStatus>) {
-        self.teaching.clip_task = Rc::default();
-        let task = Rc::downgrade(&self.teaching.clip_task);
-        let Some(recorder) = self.recorder(report.clone()) else {
-            return report.emit(ClipStatus::Failed);
-        };
+/// Records a part of the open run, and reports on it until it is saved or the task is dropped.
+pub(super) fn record(
+    frame: &Frame,
+    opened: Opened,
+    range: ClipRange,
+    report: Callback<ClipStatus>,
+) -> Task {
+    let task = Task::default();
+    let watched = Rc::downgrade(&task);
+    let recorder = Recorder::new(frame, opened, &task, report.clone());
 
-        yew::platform::spawn_local(async move {
-            let status = recorder.record(range).await;
-            if task.strong_count() > 0 {
-                report.emit(status.unwrap_or(ClipStatus::Failed));
-            }
-        });
-    }
-
-    fn recorder(&self, report: Callback<ClipStatus>) -> Option<Recorder> {
-        // Only the text has the user's actions.
-        let scenario = Rc::new(Scenario::read(&self.play.scenario().id, &self.play.text()).ok()?);
-        let mut run = OffscreenRun::new(
-            &scenario,
-            self.settings,
-            self.focus.opened.clone(),
-            Rc::downgrade(&self.teaching.clip_task),
-        );
-        run.state.group = self.state.group;
-        run.state.topic = self.state.topic;
-
-        let locale = self.settings.locale;
-        let writer = ClipWriter::new(scenario.title(locale), locale)?;
-        Some(Recorder {
-            run,
-            writer,
-            caption: Caption::default(),
-            left_ms: MAX_CLIP_MINUTES * 60_000,
-            report,
-        })
-    }
+    yew::platform::spawn_local(async move {
+        let status = async { recorder?.record(range).await }.await;
+        if watched.strong_count() > 0 {
+            report.emit(status.unwrap_or(ClipStatus::Failed));
+        }
+    });
+    task
 }
 
 struct Recorder {
@@ -65,8 +46,24 @@ struct Recorder {
 }
 
 impl Recorder {
+    fn new(
+        frame: &Frame,
+        opened: Opened,
+        task: &Task,
+        report: Callback<ClipStatus>,
+    ) -> Option<Self> {
+        // Only the text has the user's actions.
+        let scenario = Rc::new(Scenario::read(&frame.scenario.id, frame.text()).ok()?);
+        let mut run = OffscreenRun::new(&scenario, frame.locale, opened, Rc::downgrade(task));
+        run.still.show(frame.shown.0, frame.shown.1);
+
+        let writer = ClipWriter::new(scenario.title(frame.locale), frame.locale)?;
+        let left_ms = MAX_CLIP_MINUTES * 60_000;
+        Some(Self { run, writer, caption: Caption::default(), left_ms, report })
+    }
+
     async fn record(mut self, range: ClipRange) -> Option<ClipStatus> {
-        let stops = range.stops(self.run.play.scenario());
+        let stops = range.stops(self.run.still.play.scenario());
 
         for (index, &(stop, at_ms)) in stops.iter().enumerate() {
             if stop != Stop::Outcome {
@@ -97,16 +94,17 @@ impl Recorder {
         percent: impl Fn(f64) -> u8,
     ) -> Option<()> {
         self.run.seek(from.1).await?;
-        self.run.play.play_to(from.0, to);
+        self.run.still.play.play_to(from.0, to);
 
         let frames = self
             .run
+            .still
             .play
             .playhead()
             .map_or(0, |playhead| playhead.passage.duration_ms() as u32 / FRAME_MS);
         for frame in 0..frames {
             let share = f64::from(frame) / f64::from(frames);
-            self.run.play.drag(share);
+            self.run.still.play.drag(share);
             self.run.complete_seek().await?;
 
             self.report.emit(ClipStatus::Recording(percent(share)));
@@ -116,8 +114,8 @@ impl Recorder {
     }
 
     async fn add_frame(&mut self, stop: Stop) -> Option<()> {
-        let frame = self.run.frame();
-        let is_moving = self.run.play.playhead().is_some();
+        let frame = self.run.still.frame();
+        let is_moving = self.run.still.play.playhead().is_some();
         let caption = if is_moving {
             motion_text(&frame).map(|line| Caption::new(&line, ""))
         } else {
