@@ -227,7 +227,7 @@ impl OrderWords {
         let text = OrderText(self.0);
         match unchecked {
             Unchecked::NoConsumer => text.no_consumer().to_owned(),
-            Unchecked::NoMessageGroup(series) => text.no_message_group(series),
+            Unchecked::NoMessageGroup(producer) => text.no_message_group(producer),
             Unchecked::SeveralTopics(key) => text.several_topics(key),
             Unchecked::ScriptedConsumer(consumer) => text.scripted_consumer(consumer),
             Unchecked::NoPair => text.no_pair().to_owned(),

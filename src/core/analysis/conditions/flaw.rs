@@ -195,7 +195,7 @@ impl FlawKind {
 pub enum Unchecked {
     /// The consumer group has no consumer.
     NoConsumer,
-    /// The messages of this series have no message group.
+    /// The messages of this producer have no message group.
     NoMessageGroup(String),
     /// This message group is sent to several topics.
     SeveralTopics(String),

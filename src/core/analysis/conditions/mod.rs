@@ -182,11 +182,14 @@ impl Conditions {
     }
 
     fn leave_unchecked(&mut self, missing: Missing, world: &World, [earlier, _]: Pair) {
-        let series = &world.shared.names.series[world.shared.message(earlier).series.index()];
+        let (names, message) = (&world.shared.names, world.shared.message(earlier));
+        let series = &names.series[message.series.index()];
         self.unchecked_missing.get_or_insert(missing);
         self.unchecked.get_or_insert_with(|| match &series.key {
             Some(key) => Unchecked::SeveralTopics(key.clone()),
-            None => Unchecked::NoMessageGroup(series.name.clone()),
+            None => {
+                Unchecked::NoMessageGroup(names.producers[message.producer.index()].to_string())
+            }
         });
     }
 

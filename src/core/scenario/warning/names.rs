@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::command::Label;
 
 use super::{Warning, WarningKind, actions, whole};
@@ -83,6 +84,15 @@ fn unfinished_loads(scenario: &Scenario, run: &Evidence<'_>) -> Vec<Warning> {
             *generated.entry(&shared.names.producers[message.producer.index()]).or_default() += 1;
         }
     }
+    // A longer run does not help a load that was rejected.
+    let rejected =
+        shared.refusals.keys().filter_map(|index| run.session.journal().get(*index as usize));
+    let rejected: Vec<&str> = rejected
+        .filter_map(|(_, command)| {
+            if let Command::SendLoad { producer, .. } = command { Some(&**producer) } else { None }
+        })
+        .collect();
+
     let mut found = Vec::new();
     for (line, _, action) in actions(scenario) {
         let Action::Load { producer, count, .. } = action else { continue };
@@ -91,7 +101,7 @@ fn unfinished_loads(scenario: &Scenario, run: &Evidence<'_>) -> Vec<Warning> {
         *left -= sent;
         // Continuous traffic is written as one message more than the run has time for.
         let is_continuous = sent + 1 == *count && sent >= MIN_CONTINUOUS;
-        if sent < *count && !is_continuous {
+        if sent < *count && !is_continuous && !rejected.contains(&&*producer.value) {
             found.push(Warning::new(whole(line), WarningKind::UnfinishedLoad(sent, *count)));
         }
     }

@@ -14,6 +14,7 @@ pub use ingest::Charts;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, SeriesId};
 use lockstep_sim::processed::Processed;
+use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 pub use queue_time::Spent;
 
@@ -30,7 +31,7 @@ pub type Points = Vec<(Ms, i64)>;
 pub struct QueueLag {
     /// The queue.
     pub queue: MessageQueue,
-    /// Queue name, including the broker if there are several.
+    /// Queue name, including the broker if there are several, and the topic of a retry queue.
     pub name: Rc<str>,
     /// Number of stored, unconsumed messages over time.
     pub points: Points,
@@ -146,10 +147,11 @@ impl Charts {
         let names = &world.shared.names;
         let brokers = world.shared.names.master_count();
         let name = |queue: MessageQueue| -> Rc<str> {
-            match brokers {
-                1 => format!("q{}", queue.id).into(),
-                _ => format!("{} q{}", names.brokers[queue.broker.index()], queue.id).into(),
-            }
+            let topic = &names.topics[queue.topic.index()];
+            let topic = (topic.usage != TopicUse::User).then_some(&*topic.name);
+            let broker = (brokers > 1).then(|| &*names.brokers[queue.broker.index()]);
+            let id = format!("q{}", queue.id);
+            Vec::from_iter(topic.into_iter().chain(broker).chain([&*id])).join(" ").into()
         };
         let series = |id: SeriesId| -> (Rc<str>, u8) {
             (names.series[id.index()].name.as_str().into(), hue(names, id))
