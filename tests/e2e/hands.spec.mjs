@@ -2,7 +2,7 @@
 // mouse and by keyboard, in both languages, on a wide screen and on a phone.
 import AxeBuilder from '@axe-core/playwright';
 import { AT_EDGE, LOCK, PRODUCER, TOKEN, token } from './diagram.mjs';
-import { share } from './header.mjs';
+import { share, showView } from './header.mjs';
 import { expect, openLesson, openText, pause, state, test, until } from './page.mjs';
 import { displayVariants } from './sampling.mjs';
 
@@ -41,7 +41,9 @@ const menuOf = async (page, selector) => {
 };
 
 async function seek(page, ms) {
+  await showView(page, 'Diagram');
   await page.locator('.playground-timeline input[type=range]').fill(String(ms));
+  await showView(page, 'Workbench');
   await until(page, (now) => now.time === ms && !now.playing);
   return state(page);
 }

@@ -83,7 +83,7 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
             </div>
             { counters(report, text) }
             <key="fixes">{ fixes.panel(frame, &playground) }</>
-            { transport(frame, &playground, can_undo, has_notes, is_workbench, on) }
+            { transport(frame, &playground, can_undo, has_notes, on) }
             <div key="sending" class="playground-phone-sending" hidden={!has_sending}>
                 if *has_sending {
                     <Sending frame={frame.clone()}>{ producer_button(frame, &playground) }</Sending>
@@ -193,7 +193,6 @@ fn transport(
     playground: &Playground,
     can_undo: bool,
     has_notes: bool,
-    is_workbench: bool,
     on: &Callback<Msg>,
 ) -> Html {
     let text = TransportText(frame.locale);
@@ -221,7 +220,7 @@ fn transport(
         <div key="transport" class="playground-transport">
             <button class="button" aria-label={play} title={play} onclick={on.reform(|_| Msg::Playback(PlaybackMsg::Toggle))} data-testid="play">{ sized(symbol, 18) }</button>
             <Select class="framed" label={text.speed()} {choices} {onchoose} />
-            <>if is_workbench { <span class="playground-timeline" /> } else { <Timeline frame={frame.clone()} on={on.clone()} /> }</>
+            <Timeline frame={frame.clone()} on={on.clone()} />
             <span class="clock" data-timed={Timed::Clock.value()}></span>
             <button class={classes!("button", "primary", "playground-skip", playground.report.wait_until_ms.is_none().then_some("is-absent"))} aria-label={skip_name} onclick={skip}>{ icon(Icon::NextDue) }<span>{ skip_name }</span></button>
             <button class="button" aria-label={undo} aria-disabled={(!can_undo).to_string()} onclick={can_undo.then(|| on.reform(|_| Msg::Run(RunMsg::Undo)))}>{ icon(Icon::Left) }<span>{ undo }</span></button>

@@ -1,5 +1,5 @@
 //! The playground's timeline: a slider with a mark for each of the user's actions and of the
-//! scenario's commands.
+//! scenario's commands. The workbench has a timeline of its own, and gets only a row of the actions.
 
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::StopKind;
@@ -17,7 +17,7 @@ use crate::i18n::live::LiveText;
 use crate::i18n::span;
 use crate::playground::ControlText;
 use crate::playground::Mark;
-use crate::web::context::use_playground;
+use crate::web::context::{use_focus_view, use_playground};
 use crate::web::widgets::element_width::use_width;
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::prose::chip;
@@ -46,14 +46,27 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
             event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64,
         ))
     });
-    let width_px = (f64::from(use_width(&slider)) - THUMB_PX).max(1.0);
-    let mark_ms = (widest_mark_px(frame, &report.marks) / width_px * length_ms as f64) as i64;
+    let row = use_node_ref();
+    let width_px = (f64::from(use_width(&row)) - THUMB_PX).max(1.0);
+    let mark_px = widest_mark_px(frame, &report.marks);
+    let mark_ms = (mark_px / width_px * length_ms as f64) as i64;
 
-    // Overlapping marks are merged into the last one, which shows their count.
+    let has_slider = !use_focus_view().is_workbench;
+    let listed = own_actions(&report.marks);
+    let places = listed.len().min((width_px / mark_px) as usize);
+
+    // Marks that would overlap are merged into the last one, which shows their count.
     let mut marks = Vec::new();
-    let mut rest = &report.marks[..];
+    let mut rest = if has_slider { &report.marks[..] } else { &listed };
     while let Some(last) = rest.last() {
-        let apart = rest.partition_point(|mark| mark.at_ms < last.at_ms - mark_ms);
+        let (apart, at) = if has_slider {
+            let apart = rest.partition_point(|mark| mark.at_ms < last.at_ms - mark_ms);
+            (apart, last.at_ms * 1_000 / length_ms)
+        } else {
+            let place = places.saturating_sub(marks.len() + 1);
+            let apart = if place == 0 { 0 } else { rest.len() - 1 };
+            (apart, ((place as f64 + 0.5) * mark_px / width_px * 1_000.0) as i64)
+        };
         let count = rest.len() - apart;
         let own = own_actions(&rest[apart..]);
         rest = &rest[..apart];
@@ -63,7 +76,7 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
             last.is_scripted.then_some("is-scripted"),
             own.iter().any(|mark| mark.rejection.is_some()).then_some("is-rejected")
         );
-        let style = format!("--at:{}", last.at_ms * 1_000 / length_ms);
+        let style = format!("--at:{at}");
         let name = own
             .last()
             .filter(|_| !is_phone(frame))
@@ -84,7 +97,7 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
 
     marks.reverse();
 
-    for skipped in &playground.skipped {
+    for skipped in playground.skipped.iter().filter(|_| has_slider) {
         let [from, to] = [skipped.start, skipped.end].map(|ms| ms as f64 / length_ms as f64);
         let is_free = report.marks.iter().all(|mark| !skipped.contains(&(mark.at_ms - 1)));
         if (to - from) * width_px >= SKIPPED_PX && to <= 1.0 && is_free {
@@ -95,11 +108,11 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     }
 
     // The marks are too small for a finger, so the header's menu opens all of them.
-    let actions = if is_phone(frame) { own_actions(&report.marks) } else { (*edited).clone() };
+    let actions = if is_phone(frame) { listed.clone() } else { (*edited).clone() };
 
     html! {
-        <div class="playground-timeline">
-            <input ref={slider} class="transport-slider" type="range" min="0" max={length_ms.to_string()} step="100"
+        <div class="playground-timeline" ref={row}>
+            <input ref={slider} hidden={!has_slider} class="transport-slider" type="range" min="0" max={length_ms.to_string()} step="100"
                 aria-label={LiveText(frame.locale).timeline()} {oninput} />
             <div>{ for marks }</div>
             <ActionEditor frame={frame.clone()} {actions} />
