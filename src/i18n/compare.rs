@@ -72,6 +72,7 @@ crate::catalogue! {
         in_queue(what: &str, queue: &str) = "{queue}: {what}", "{queue}：{what}";
         no_group(group: &str) = "consumer group {group} does not exist in this run", "本次运行中不存在消费组 {group}";
         more(count: usize) = "and {count} more", "另有 {count} 条";
+        shown_run(number: usize) = "This tab shows run {number}.", "此标签页显示的是运行 {number}。";
         same(count: usize) = "Messages with the same status in both runs: {count}", "两次运行中状态相同的消息：{count} 条";
         in_group(msg: &str, group: &str) = "{msg} in {group}", "{msg}（{group}）";
     }

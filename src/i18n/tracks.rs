@@ -54,6 +54,7 @@ crate::catalogue! {
         move_up(title: &str) = "Move up: {title}", "上移：{title}";
         move_down(title: &str) = "Move down: {title}", "下移：{title}";
         remove(title: &str) = "Remove: {title}", "移除：{title}";
+        undo_remove(title: &str) = "Undo removing {title}", "撤销移除：{title}";
         minutes_for(title: &str) = "Minutes for {title}", "{title}的分钟数";
         not_loaded(title: &str) = "Could not load the lesson “{title}”. Check your connection and try again.", "无法加载课程“{title}”。请检查网络连接后重试。";
     }

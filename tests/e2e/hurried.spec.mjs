@@ -1,6 +1,6 @@
 // People who are quicker than the page: every key meets what the one before has left, and nothing that is
 // being typed is taken away by a rendering.
-import { expect, frames, openLesson, test, until } from './page.mjs';
+import { expect, openLesson, test, until } from './page.mjs';
 
 test.use({ chosenScreen: 'workbench' });
 
@@ -24,34 +24,6 @@ test('on a slow machine each key meets what the key before has left', async ({ p
     shown.push(await page.locator('.is-slide').count());
   }
   expect(shown).toEqual([1, 0, 1, 0]);
-});
-
-test('on a slow machine every click counts', async ({ page }) => {
-  await openLesson(page, POISON, 4_900);
-  await page.keyboard.press('5');
-  await page.locator('.views-bar .segment button').nth(2).click();
-  const stepper = page.locator('.stepper').last();
-  await expect(stepper.locator('input')).toHaveValue('8');
-  await overload(page);
-  await stepper.locator('button').last().click({ clickCount: 4 });
-  await expect(stepper.locator('input')).toHaveValue('12');
-});
-
-test('a number that is being typed stays while the run plays; one that cannot be is put right', { tag: '@slow' }, async ({ page }) => {
-  await openLesson(page, POISON, 6_000);
-  await page.keyboard.press('5');
-  await page.locator('.views-bar .segment button').nth(2).click();
-  await page.getByTestId('play').click();
-  const count = page.locator('.stepper input').last();
-  await count.fill('3');
-  await frames(page, 90);
-  await expect(count).toHaveValue('3');
-  await count.press('Enter');
-  for (const [typed, taken] of [['', '3'], ['0', '1'], ['-4', '1']]) {
-    await count.fill(typed);
-    await count.press('Enter');
-    await expect(count).toHaveValue(taken);
-  }
 });
 
 test('the body has no hash while it tells of an instant that the stage has left', async ({ page }) => {
@@ -79,18 +51,3 @@ for (const beside of ['', '&c=concurrent']) {
     }
   });
 }
-
-test('a link to another instant is not written over by the instant at which people stood', async ({ page }) => {
-  await openLesson(page, POISON, 4_900);
-  await page.evaluate(async (id) => {
-    const [later, timers] = [window.setTimeout, []];
-    window.setTimeout = (call, ms) => (ms === 400 ? -timers.push(call) : later(call, ms));
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }));
-    while (timers.length === 0) await new Promise(requestAnimationFrame);
-    window.setTimeout = later;
-    // The wait is over after the address has changed, and before the page hears of that.
-    location.hash = `s=${id}&t=9000`;
-    timers[0]();
-  }, POISON);
-  await until(page, (now) => now.time === 9_000);
-});

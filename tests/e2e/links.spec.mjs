@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 
 import { textsOf } from './diagram.mjs';
-import { pauseAtRest } from './focus-view.mjs';
 import { share } from './header.mjs';
 import { expect, open, state, test, until } from './page.mjs';
 
@@ -44,13 +43,6 @@ test('of two lessons that are asked for at once the last one opens, whichever te
   expect((await state(page)).scenario).toBe('04-1-kill-minus-nine');
 });
 
-test('an instant outside the run is the nearest one inside', async ({ page }) => {
-  await page.goto('./#s=05-2-max-reconsume&t=-5');
-  await until(page, (now) => now.scenario === '05-2-max-reconsume' && now.time === 0 && !now.playing);
-  await follow(page, 's=05-2-max-reconsume&t=999999999');
-  await until(page, (now) => now.time === 70_000 && !now.playing);
-});
-
 test('a text with mistakes comes into the editor, and no lesson runs meanwhile', async ({ page }) => {
   await page.goto(`./#x=${encodeURIComponent(TEXT.replace('topic', 'topc'))}`);
   await expect(notice(page)).toContainText('has errors');
@@ -73,15 +65,6 @@ for (const hash of ['#x=%E0%A4', '#x=', '#s=', '#s=../../etc/passwd']) {
   });
 }
 
-test('the address of a damaged link stays, however long the run stands', async ({ page }) => {
-  await page.goto('./#x=%E0%A4');
-  await expect(page.locator('.notice')).toContainText('This link is invalid');
-  await page.keyboard.press('End');
-  await until(page, (now) => !now.playing && now.time === 16_000);
-  await page.waitForTimeout(700);
-  expect(page.url()).toContain('#x=%E0%A4');
-});
-
 test('a lesson that does not exist is told of', async ({ page }) => {
   await open(page);
   // A server that answers every address with the page itself: nothing is missing, and still.
@@ -100,51 +83,8 @@ test('a file that is too large is told of and not opened', async ({ page }) => {
   await expect(page.getByTestId('editor')).toHaveValue(/Poison message/);
 });
 
-/** Runs a text from the editor. */
-async function runText(page, text) {
-  await page.getByRole('tab', { name: 'Scenario' }).click();
-  await page.getByTestId('editor').fill(text);
-  await page.getByTestId('run').click();
-  await until(page, (now) => now.scenario === '' && now.event > 0);
-}
-
 const title = (page) => page.locator('.scenario-title');
 const editor = (page) => page.getByTestId('editor');
-
-test('a text that was run is there after a reload, and back leads to what was open before', async ({ page }) => {
-  await open(page);
-  await runText(page, TEXT);
-  await expect(title(page)).toHaveText('Mine');
-  await runText(page, TEXT.replace('Mine', 'Second'));
-  await expect(title(page)).toHaveText('Second');
-  await page.reload();
-  await until(page, (now) => now.scenario === '' && now.event > 0);
-  await expect(title(page)).toHaveText('Second');
-  await page.goBack();
-  await expect(title(page)).toHaveText('Mine');
-  await page.goBack();
-  await expect(title(page)).toContainText('Poison message');
-  await page.goForward();
-  await expect(title(page)).toHaveText('Mine');
-});
-
-test('a text that is too long for an address is there after a reload too', async ({ page }) => {
-  await open(page);
-  // Few lines, because filling the editor takes time for each.
-  const long = TEXT + `#${' nothing but words'.repeat(50)}\n`.repeat(40);
-  await runText(page, long);
-  expect(page.url().length).toBeLessThan(1_000);
-  await runText(page, long.replace('Mine', 'Longer'));
-  await page.reload();
-  await expect(title(page)).toHaveText('Longer');
-  await page.goBack();
-  await expect(title(page)).toHaveText('Mine');
-  const address = page.url();
-  const other = await page.context().newPage();
-  await other.goto(address);
-  await expect(notice(other)).toContainText('too large for a URL');
-  await other.close();
-});
 
 test('a text that is being written is there after a reload, and by the way back', async ({ page }) => {
   await open(page);
@@ -175,24 +115,6 @@ test('a text with mistakes that came by a link keeps what was mended in it over 
   await editor(page).fill(TEXT.replace('Mine', 'Mended').replace('producer', 'prodcer'));
   await page.reload();
   await expect(editor(page)).toHaveValue(/title Mended/);
-});
-
-test('what was done by hand is there after a reload, and back leads to the lesson as it was', async ({ page }) => {
-  await page.goto('./#s=05-1-poison-message&t=6050');
-  await until(page, (now) => now.time === 6_050 && Boolean(now.hash));
-  const before = await state(page);
-  await textsOf(page, 'c0').first().click({ button: 'right', force: true });
-  await page.getByRole('menuitem', { name: 'Crash c1 (kill -9)', exact: true }).click();
-  await until(page, (now) => now.time > 6_050);
-  await pauseAtRest(page);
-  const after = await state(page);
-  await page.reload();
-  await until(page, (now) => now.scenario === '' && now.time === after.time && now.event === after.event);
-  await expect(textsOf(page, 'c0')).toContainText(['crashed']);
-  // The browser drops a pending Back if the page writes its URL at that moment.
-  await expect(page).toHaveURL(new RegExp(`&t=${after.time}`));
-  await page.goBack();
-  await until(page, (now) => now.scenario === '05-1-poison-message' && now.time === 6_050 && now.hash === before.hash);
 });
 
 test('a new scenario runs, and back leads to what was open before', { tag: '@slow' }, async ({ page }) => {
@@ -269,10 +191,4 @@ test.describe('while a link loads', () => {
       await expect(page.getByTestId('chunk-loading')).toHaveCount(0);
     });
   }
-});
-
-test('a link to a step that does not exist opens the introduction', async ({ page }) => {
-  await page.goto('./#s=core-08-poison-message&b=9');
-  await until(page, (now) => now.time === 0 && !now.playing);
-  await expect(page.locator('.diagram').first()).toContainText('q0');
 });

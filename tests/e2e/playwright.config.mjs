@@ -13,7 +13,7 @@ const SHARED = [
   'hurried', 'lesson/caption-timing', 'lesson/diagram-parts', 'lesson/exercise', 'lesson/invitations', 'lesson/message-paths', 'lesson/motion',
   'lesson/questions', 'lesson/sizes', 'overlaps', 'panels', 'pictures', 'playground/challenges', 'playground/code',
   'playground/controls', 'playground/fixes', 'playground/sizes', 'playing', 'reaching', 'results/fault-search', 'room',
-  'second-stack', 'setup/apply', 'setup/engineer-tasks', 'showing', 'site/header', 'teaching/handout', 'teaching/slide-picker',
+  'lesson/luck', 'lesson/navigation', 'teaching/clicker', 'workbench/lesson-questions', 'second-stack', 'setup/apply', 'setup/engineer-tasks', 'showing', 'site/header', 'teaching/handout', 'teaching/slide-picker',
   'teaching/workbench-slides', 'timeline', 'violation', 'vocabulary', 'workbench/completion', 'workbench/editor-input',
   'workbench/lifecycle', 'workbench/long-work', 'workbench/lookup', 'workbench/one-player',
   'workbench/selection-fields', 'workbench/step-views', 'workbench/stop-at',

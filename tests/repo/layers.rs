@@ -42,8 +42,8 @@ const ANALYSIS_LAYERS: [&str; 19] = [
 ];
 const NODE_KINDS: [&str; 4] = ["broker", "proxy", "producer", "consumer"];
 /// Modules of the page. Each may import only those before it.
-const PAGE_LAYERS: [&str; 7] =
-    ["base", "lesson", "playground", "run", "teaching", "diagram", "player"];
+const PAGE_LAYERS: [&str; 9] =
+    ["base", "lesson", "playground", "run", "teaching", "diagram", "player", "app", "web"];
 
 /// A path used by a source file.
 struct Import {
@@ -141,6 +141,18 @@ fn page_modules_import_only_lower_layers() {
 }
 
 #[test]
+fn only_the_last_layer_of_the_page_knows_the_browser() {
+    let prefixes = ["yew", "web_sys", "js_sys", "wasm_bindgen", "gloo"];
+    let below = PAGE_LAYERS.iter().filter(|layer| **layer != "web");
+    let violations: Vec<String> = below
+        .flat_map(|layer| imports("src/page", layer))
+        .filter(|import| prefixes.iter().any(|prefix| import.segment(0).starts_with(prefix)))
+        .map(|import| import.describe("return an `Effect`, or move the code to `web`"))
+        .collect();
+    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
+}
+
+#[test]
 fn the_scene_and_the_layout_import_no_facts_or_nodes() {
     let mut violations = Vec::new();
     for import in
@@ -149,10 +161,10 @@ fn the_scene_and_the_layout_import_no_facts_or_nodes() {
         let names = |name: &str| import.segments.iter().any(|segment| segment == name);
 
         if ["Fact", "FactRecord", "FactIndex", "PopFact"].into_iter().any(names) {
-            violations.push(import.describe("ask `state::activity::Past`"));
+            violations.push(import.describe("ask `run::activity::Past`"));
         }
         if import.segment(0) == "lockstep_sim" && names("nodes") {
-            violations.push(import.describe("ask `state::system::SystemState`"));
+            violations.push(import.describe("ask `run::system::SystemState`"));
         }
     }
     assert!(violations.is_empty(), "\n{}", violations.join("\n"));

@@ -55,8 +55,7 @@ impl Inputs<'_> {
             return Rc::new(one.frame(self, revision));
         };
 
-        let found =
-            comparison.found(Side::BOTH.map(|side| play.handle(side).read().session.event()));
+        let found = comparison.found(play);
         let [parting, others] = comparison.queues();
         let other = OneRun {
             scenario: &second.scenario,
@@ -130,6 +129,7 @@ impl OneRun<'_> {
             hover: self.view.hover,
             lit: Rc::clone(&self.view.lit),
             scenario: Rc::clone(self.scenario),
+            document: state.document.clone(),
             until_ms: play.until_ms(),
             side: self.side,
             found: self.found.clone(),

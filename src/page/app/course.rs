@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::base::ids::Ms;
+
 use super::App;
 use super::address::{Address, Entry};
 use super::fetch::Purpose;
@@ -85,10 +87,27 @@ impl App {
         if is_preview {
             self.screen.open(Page::Course);
         } else {
-            self.write_address(Entry::New, &Address::of_lesson(id));
+            if self.address != Address::of_lesson(id) {
+                self.write_address(Entry::New, &Address::of_lesson(id));
+            }
             if point.is_solved {
                 self.handle_focus(Request::Solve(true));
             }
+        }
+    }
+
+    /// Restores the learner's answers to the questions that a link to a lesson has passed.
+    pub(super) fn restore_answers(&mut self, at_ms: Ms) {
+        let scenario = Rc::clone(self.play.scenario());
+        let point = ResumePoint::of(&scenario.id).filter(|_| !self.screen.is_presenting());
+        let Some(ResumePoint { answers, .. }) = point else { return };
+
+        let passed = scenario.program.asks.iter().enumerate().filter(|(_, ask)| ask.at_ms < at_ms);
+        for (ask, _) in passed.filter(|(ask, _)| !answers.is_skipped(*ask)) {
+            answers
+                .answer(ask)
+                .into_iter()
+                .for_each(|option| self.play.answers_mut().give(ask, option));
         }
     }
 

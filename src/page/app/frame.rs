@@ -13,6 +13,7 @@ use lockstep_view::diagram::DiagramView;
 use super::comparison::frame::ComparisonFrame;
 use super::host::Media;
 use super::msg::{Notice, Tab};
+use crate::base::document::Document;
 use crate::i18n::Locale;
 use crate::lesson::answers::Answers;
 use crate::lesson::scenario::{Changed, Scenario};
@@ -57,6 +58,7 @@ pub(crate) struct Frame {
     pub lit: Rc<[Subject]>,
     /// The current scenario.
     pub scenario: Rc<Scenario>,
+    pub document: Document,
     /// End time in ms; in a comparison, the later of the two.
     pub until_ms: Ms,
     /// This run's side in a comparison; `None` for a single run.
@@ -183,7 +185,7 @@ impl Frame {
             }
             (None, Some(_)) if !scenario.id.is_empty() => Some(Changed {
                 id: Rc::clone(&scenario.id),
-                text: Some(Rc::clone(&scenario.text)),
+                text: Rc::clone(&scenario.text),
                 parts_ms: parts_ms(None),
             }),
             _ => None,

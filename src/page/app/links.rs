@@ -20,6 +20,7 @@ use super::teaching::context as teaching;
 use crate::base::history::History;
 use crate::base::storage::title_of;
 use crate::lesson::scenario::{FIRST, FIRST_TEXT};
+use crate::playground::recent;
 use crate::run::opened::Opened;
 
 pub(super) fn address_of(host: &Host, location: &Location) -> Address {
@@ -72,7 +73,7 @@ impl App {
     }
 
     fn open_address(&mut self, is_first: bool) -> bool {
-        self.follow_summary_link();
+        self.follow_dialog_link();
         if self.leaves_presentation() {
             self.present(false);
         }
@@ -109,7 +110,8 @@ impl App {
     fn open_link(&mut self, RunLink { source, at, with, .. }: RunLink) -> bool {
         let at = left_at(&self.location).map(Start::Revisit).or(at);
         let text = match source {
-            Source::Text(text) => text,
+            Source::Text(text) if self.location.state.is_some() => text,
+            Source::Text(text) => recent::with_notes(&text).map_or(text, Rc::from),
             Source::Lesson(id) => {
                 self.fetch_lesson(id, Purpose::Open { at, with });
                 return false;
@@ -216,7 +218,8 @@ impl App {
         // Without a view, an open node and the playground ask for the diagram.
         let needs_view = (is_playground || inside.is_some()) && self.wants_workbench();
         let view = needs_view.then_some(View::Workbench);
-        LinkedView { is_playground, view, inside, ..LinkedView::default() }
+        let is_second_newer = self.comparison.as_ref().is_some_and(|pair| pair.is_newer);
+        LinkedView { is_playground, view, inside, is_second_newer, ..LinkedView::default() }
     }
 
     /// Writes the current screen to the address, so that it survives a reload.
@@ -237,7 +240,9 @@ impl App {
     pub(super) fn save_position(&mut self) {
         let link = self.link(Some(self.play.now()));
         let is_own = match &self.address {
-            Address::Run(named) => named.has_same_runs(&link),
+            Address::Run(named) => {
+                named.has_same_runs(&link) || named.has_same_runs(&link.clone().without_notes())
+            }
             address => *address == Address::Bare,
         };
         let is_shown = self.screen.page() == Page::Run && self.state.offered.is_none();

@@ -7,6 +7,7 @@ mod build_frame;
 pub(crate) mod comparison;
 mod course;
 mod dispatch;
+mod document;
 pub(crate) mod effect;
 mod fetch;
 pub(crate) mod focus_view;
@@ -84,6 +85,8 @@ pub(crate) struct App {
     startup: startup::Startup,
     /// Whether the scenario was opened by a reload or Back, rather than by a link or a choice.
     is_reopened: bool,
+    /// The id of the last document that began in this tab.
+    last_document: u64,
     request: fetch::LatestRequest,
     chunk: late::Chunk,
     slices: slices::Slices,
@@ -150,6 +153,7 @@ impl App {
             effects: vec![Effect::Apply(settings), Effect::Send(Input::Browser(Event::Navigated))],
             startup: startup::Startup::new(is_first_visit),
             is_reopened: false,
+            last_document: 0,
             request: Default::default(),
             chunk: Default::default(),
             slices: Default::default(),
@@ -163,6 +167,7 @@ impl App {
             setup: Default::default(),
             sharing: Default::default(),
         };
+        app.begin_document();
         app.update_focus_view(false);
         app
     }

@@ -4,25 +4,34 @@ use std::rc::Rc;
 
 use super::App;
 use super::address::{Address, Against, Entry, Start, With};
+use super::document::is_other_scenario;
 use super::fetch::Purpose;
 use super::msg::{Notice, OpenMsg, Tab};
 use super::run_view::RunView;
 use super::screen::{Page, View};
 use crate::i18n::panel::new_scenario;
+use crate::lesson::progress::Progress;
+use crate::lesson::resume::ResumePoint;
 use crate::lesson::scenario::Scenario;
-use crate::player::bookmarks::is_other_scenario;
 
 impl App {
-    /// Opens a lesson that the user has chosen, in a new history entry.
+    /// Opens a lesson that the user has chosen, in a new history entry. If they have left it
+    /// unfinished, it continues there. The open one starts again.
     pub(super) fn request_lesson(&mut self, id: Rc<str>) {
         self.state.picker_open = false;
         self.state.tab = Tab::Lesson;
         self.save_position();
         self.close_playground();
 
+        let point = ResumePoint::unfinished(&id, &Progress::load());
+        let is_open = self.play.scenario().lesson_id() == Some(&*id) && !self.shows_course();
+        let purpose = match point.filter(|_| !is_open && !self.screen.is_presenting()) {
+            Some(point) => Purpose::Resume { point, is_preview: false },
+            None => Purpose::Open { at: None, with: None },
+        };
         self.write_address(Entry::New, &Address::of_lesson(&id));
         self.focus.is_chosen = true;
-        self.fetch_lesson(id, Purpose::Open { at: None, with: None });
+        self.fetch_lesson(id, purpose);
     }
 
     /// Opens a lesson's source. A teacher's own lesson has an empty id.
@@ -74,11 +83,12 @@ impl App {
                 self.close_playground();
                 self.state.picker_open = false;
                 self.state.open_tab(Tab::Scenario);
-                self.run_custom(new_scenario(self.settings.locale));
+                self.run_custom(new_scenario(self.settings.locale), false);
+                self.begin_document();
             }
             OpenMsg::RestorePrevious => {
                 let previous = self.state.previous_text.take();
-                return previous.is_some_and(|text| self.run_custom(&text));
+                return previous.is_some_and(|text| self.run_custom(&text, true));
             }
         }
         true
@@ -90,11 +100,12 @@ impl App {
         let second = self.comparison.as_ref().and(self.play.second());
         let second = second.map(|second| Rc::clone(&second.scenario.text));
         let replaced = self.play.text();
-        if !self.run_custom(text) {
+        let is_other = is_other_scenario(&replaced, text);
+        if !self.run_custom(text, !is_other) {
             return false;
         }
 
-        if is_other_scenario(&replaced, text) {
+        if is_other {
             self.play.open_linked_bookmarks(text);
         }
         self.follow_edited_source(&replaced);
@@ -135,9 +146,9 @@ impl App {
     }
 
     /// Runs a custom scenario from the start and adds a history entry.
-    fn run_custom(&mut self, text: &str) -> bool {
+    fn run_custom(&mut self, text: &str, is_version: bool) -> bool {
         self.save_position();
-        let runs = self.run("", text, None);
+        let runs = if is_version { self.run_version(text, None) } else { self.run("", text, None) };
         if runs {
             self.update_url(Entry::New, None);
         }
@@ -148,11 +159,13 @@ impl App {
     pub(super) fn open(&mut self, scenario: Scenario, at: Option<Start>) {
         let replaced = self.play.text();
         self.play.open(Rc::new(scenario));
+        self.begin_document();
         self.reset_view(replaced);
         self.is_reopened = matches!(at, Some(Start::Revisit(_)));
 
         match at {
             Some(Start::Instant(at_ms)) => {
+                self.restore_answers(at_ms);
                 self.play.seek_time(at_ms);
                 self.keep_panel();
             }
@@ -165,6 +178,7 @@ impl App {
                 // A link to a step that does not exist opens the introduction.
                 self.play.seek_time(0);
                 self.play.seek_step(step);
+                self.restore_answers(self.play.now());
             }
             None => self.play.set_playing(!self.screen.shows_results()),
         }
@@ -172,6 +186,7 @@ impl App {
 
     /// Drops the view state and the pending work of the source that the open one has replaced.
     pub(super) fn reset_view(&mut self, replaced: Rc<str>) {
+        self.recognize_document();
         self.request.forget();
         self.chunk.forget_waiting();
         self.close_step_view();
@@ -180,7 +195,9 @@ impl App {
         self.comparison = None;
 
         let state = &mut self.state;
-        state.previous_text = Some(replaced);
+        if std::mem::take(&mut state.is_seen) {
+            state.previous_text = Some(replaced);
+        }
         (state.notice, state.offered) = (None, None);
         (state.done, state.zoom, state.action_menu) = (None, None, None);
         state.goes_on = false;

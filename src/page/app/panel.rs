@@ -7,6 +7,7 @@ use lockstep_sim::base::ids::Ms;
 use super::App;
 use super::effect::{Effect, FocusTarget};
 use super::msg::{Notice, PanelMsg, Tab};
+use crate::base::document::Document;
 use crate::player::StepSize;
 use crate::run::actions::{ActionMenu, LastAction};
 
@@ -21,6 +22,9 @@ pub(super) struct ViewState {
     pub compare_open: bool,
     /// Whether the comparison that is being opened will seek to its first divergence.
     pub seeks_divergence: bool,
+    pub document: Document,
+    /// Whether the user has seen the open source, as opposed to a preview or a placeholder.
+    pub is_seen: bool,
     pub previous_text: Option<Rc<str>>,
     pub notice: Option<Notice>,
     /// An invalid scenario source from a link, to be shown in the editor.

@@ -48,7 +48,11 @@ impl App {
 
         let stops = playing != self.play.is_playing();
         let started = self.advance_startup();
-        let is_reported = self.update_playground();
+        // The frame in which a seek arrives renders the whole page, and has no time for a report.
+        let is_reported = !was_seeking && self.update_playground();
+        if was_seeking {
+            self.request_frame();
+        }
         let step = self.play.scenario().step_at(self.play.caption_ms());
         let is_new_step = advances && self.frame.step != step || changes.has_new_scene;
         let turn = if stops || sliced || started || is_reported || is_new_step {
@@ -98,6 +102,7 @@ impl App {
             self.state.notice = Some(Notice::CutShort(events));
         }
         self.note_welcomed();
+        self.state.is_seen |= !self.shows_course() && !self.awaits_link() && !self.is_welcoming();
         if !self.play.is_seeking() && !self.play.is_playground() {
             self.follow_lesson();
         }

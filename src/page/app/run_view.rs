@@ -11,6 +11,7 @@ use super::App;
 use super::address::Against;
 use super::effect::Input;
 use super::msg::{Msg, RunMsg, Tab};
+use crate::playground::recent;
 use crate::run::actions::ActionMenu;
 use crate::run::selected_violation::SelectedViolation;
 
@@ -88,10 +89,16 @@ impl App {
             (_, RunMsg::Do(commands)) => self.run_manual_action(side, &commands),
             (Side::First, RunMsg::Undo) if self.play.history().can_undo() => self.undo_change(),
             (_, RunMsg::Undo) => self.undo(side),
-            (Side::First, RunMsg::RunText(text)) => return self.run_edited(&text),
+            (Side::First, RunMsg::RunText(text)) => {
+                let is_changed = text != self.play.text();
+                if self.run_edited(&text) && is_changed {
+                    self.record_version(None);
+                }
+            }
             (Side::Second, RunMsg::RunText(text)) => {
                 // Back returns to the previous source.
                 self.repeat_history_entry();
+                recent::record(&text, recent::Status::Run, (self.host.date)() as u64);
                 self.compare(Against::Text(text));
             }
             (_, msg) => return self.handle_run(side, msg),

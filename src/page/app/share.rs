@@ -93,9 +93,11 @@ impl App {
     /// Returns the title of the user's own scenario, which is empty if it is the starter's.
     fn own_title(&self) -> Option<Rc<str>> {
         let scenario = self.play.scenario();
+        // The lesson form renames a lesson, also in its tracks.
+        let is_lesson = !scenario.program.steps.is_empty() && !self.play.is_playground();
         let is_starter = scenario.title(Locale::En) == title_of(new_scenario(Locale::En));
         let title = if is_starter { "" } else { scenario.title(self.settings.locale) };
-        (scenario.lesson_id().is_none() && !self.is_welcoming()).then(|| title.into())
+        (scenario.lesson_id().is_none() && !self.is_welcoming() && !is_lesson).then(|| title.into())
     }
 
     /// Returns the HTML of an iframe that shows a run in embed mode, in the current language.

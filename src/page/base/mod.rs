@@ -3,7 +3,9 @@
 pub(crate) mod clock;
 pub(crate) mod comments;
 pub(crate) mod deferred;
+pub(crate) mod document;
 pub(crate) mod history;
+pub(crate) mod merge;
 pub(crate) mod message;
 pub(crate) mod preferences;
 pub(crate) mod progress;

@@ -2,6 +2,7 @@
 //! is never overwritten.
 
 use super::progress::{Mark, Progress};
+use super::solved::SolvedExercises;
 use crate::base::storage;
 use crate::base::storage::Area::Shared;
 use crate::base::storage::{File, Kind};
@@ -21,12 +22,13 @@ const RESULT: Kind = Kind {
     export: |_, _| progress_file(results().print()),
 };
 
-/// Returns the results, including the lessons' completion marks.
+/// Returns the results, including the lessons' completion marks and what is solved.
 pub(crate) fn results() -> Results {
     let mut results = stored_results();
     for (id, mark) in Progress::load().iter() {
         results.reach(id, if mark == Mark::Done { Status::Completed } else { Status::Started });
     }
+    results.solved.extend(SolvedExercises::load().ids().map(str::to_owned));
     results
 }
 
@@ -61,9 +63,20 @@ pub(crate) fn update_results(change: impl FnOnce(&mut Results)) -> bool {
     storage::write(&RESULT, &key, &results.print())
 }
 
+/// Carries the result of a lesson over to its new id.
+pub(crate) fn copy_results(from: &str, to: &str) {
+    if from != to && stored_results().of(from).is_some() {
+        update_results(|results| results.copy(from, to));
+    }
+}
+
 /// Merges imported results into the others. Returns whether browser storage accepted them.
 pub(crate) fn import_results(imported: &Results) -> bool {
-    let is_saved = update_results(|results| results.merge(imported));
+    imported.solved.iter().for_each(|id| SolvedExercises::remember(id));
+    let is_saved = update_results(|results| {
+        results.merge(imported);
+        results.solved.clear();
+    });
     for (id, result) in imported.iter() {
         let is_done = result.status == Status::Completed;
         Progress::remember(id, if is_done { Mark::Done } else { Mark::Begun });
@@ -106,6 +119,14 @@ mod tests {
             in_other_tab(results).print(),
             format!("progress 1\n{}{completed}", answered(LESSON))
         );
+    }
+
+    #[test]
+    fn solved_exercises_and_challenges_travel_in_a_progress_file() {
+        let file = format!("progress 2\n{}solved {LESSON}\nsolved challenge-3\n", answered(LESSON));
+        assert!(import_results(&Results::parse(&file).unwrap()));
+        assert!(SolvedExercises::load().contains("challenge-3"));
+        assert_eq!(results().print(), file);
     }
 
     #[test]

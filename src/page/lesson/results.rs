@@ -1,6 +1,6 @@
 //! A learner's results and their file format. `docs/teaching-files.md` describes the format.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::format::{
     ErrorKind, FormatError, VERSION, canonical, find_lesson, first_word, header, lines, read,
@@ -10,7 +10,9 @@ use crate::i18n::Locale;
 use crate::i18n::tracks::ResultsText;
 use crate::lesson::file_text::FileText;
 
-const KEYWORDS: &[&str] = &["lesson", "answer"];
+const KEYWORDS: &[&str] = &["lesson", "answer", "solved"];
+/// The version of progress files that has solved exercises and challenges.
+const SOLVED_VERSION: u32 = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Status {
@@ -42,7 +44,11 @@ pub(crate) struct LessonResult {
 
 /// Results by lesson id. Ids that this version does not know are kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Results(BTreeMap<String, LessonResult>);
+pub(crate) struct Results {
+    lessons: BTreeMap<String, LessonResult>,
+    /// The challenges that are solved, and the lessons whose exercise is.
+    pub solved: BTreeSet<String>,
+}
 
 /// Totals over some lessons.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -56,17 +62,17 @@ pub(crate) struct Summary {
 
 impl Results {
     pub(crate) fn of(&self, id: &str) -> Option<&LessonResult> {
-        self.0.get(id)
+        self.lessons.get(id)
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&str, &LessonResult)> {
-        self.0.iter().map(|(id, result)| (id.as_str(), result))
+        self.lessons.iter().map(|(id, result)| (id.as_str(), result))
     }
 
     /// Records a lesson's status. A completed lesson stays completed.
     pub(crate) fn reach(&mut self, id: &str, status: Status) -> &mut LessonResult {
         let new = LessonResult { status, answers: BTreeMap::new() };
-        let result = self.0.entry(id.to_owned()).or_insert(new);
+        let result = self.lessons.entry(id.to_owned()).or_insert(new);
         result.status = result.status.max(status);
         result
     }
@@ -88,11 +94,19 @@ impl Results {
 
     /// Adds other results to these. The order and repetition of merges make no difference.
     pub(crate) fn merge(&mut self, other: &Self) {
+        self.solved.extend(other.solved.iter().cloned());
         for (id, result) in other.iter() {
             self.reach(id, result.status);
             for (question, outcome) in &result.answers {
                 self.combine(id, *question, *outcome);
             }
+        }
+    }
+
+    /// Gives a lesson the result of another, unless it has one.
+    pub(crate) fn copy(&mut self, from: &str, to: &str) {
+        if let Some(result) = self.of(from).cloned() {
+            self.lessons.entry(to.to_owned()).or_insert(result);
         }
     }
 
@@ -108,13 +122,15 @@ impl Results {
 
     /// Returns the progress file.
     pub(crate) fn print(&self) -> String {
-        let mut text = format!("progress {VERSION}\n");
+        let version = if self.solved.is_empty() { VERSION } else { SOLVED_VERSION };
+        let mut text = format!("progress {version}\n");
         for (id, result) in self.iter() {
             text += &format!("lesson {id} {}\n", word_of(&STATUSES, result.status));
             for (question, outcome) in &result.answers {
                 text += &format!("answer {question} {}\n", word_of(&OUTCOMES, *outcome));
             }
         }
+        text.extend(self.solved.iter().map(|id| format!("solved {id}\n")));
         text
     }
 
@@ -130,7 +146,7 @@ impl Results {
     pub(crate) fn import_report(&self, is_known: impl Fn(&str) -> bool, locale: Locale) -> String {
         const MAX_LISTED: usize = 20;
         let unknown: Vec<&str> = self.iter().map(|(id, _)| id).filter(|id| !is_known(id)).collect();
-        let imported = ResultsText(locale).imported(self.0.len() - unknown.len());
+        let imported = ResultsText(locale).imported(self.lessons.len() - unknown.len());
         if unknown.is_empty() {
             return imported;
         }
@@ -141,7 +157,7 @@ impl Results {
     }
 
     fn parse_lines(text: &str) -> Result<Self, FormatError> {
-        let header_line = header(text, "progress", VERSION)?;
+        let header_line = header(text, "progress", SOLVED_VERSION)?;
         let (mut results, mut lesson) = (Self::default(), None);
         for line in lines(text).filter(|line| line.number > header_line && !line.is_comment()) {
             let (keyword, rest) = first_word(line.text);
@@ -151,11 +167,14 @@ impl Results {
                 "lesson" => {
                     // Ids are stored in a list of `id=status` words.
                     let status = value_of(&STATUSES, word).filter(|_| !name.contains('='));
-                    let id = find_lesson(name)
-                        .map_or_else(|| name.to_lowercase(), |found| found.lesson.id.to_owned());
+                    let id = id_of(name);
                     results.reach(&id, status.ok_or(malformed("lesson ID started|completed"))?);
                     lesson = Some(id);
                 }
+                "solved" if name.is_empty() || !word.is_empty() => {
+                    return Err(malformed("solved ID"));
+                }
+                "solved" => drop(results.solved.insert(id_of(name))),
                 "answer" => {
                     let id =
                         lesson.as_ref().ok_or(line.error(ErrorKind::OutsideLesson("answer")))?;
@@ -170,6 +189,10 @@ impl Results {
         }
         Ok(results)
     }
+}
+
+fn id_of(name: &str) -> String {
+    find_lesson(name).map_or_else(|| name.to_lowercase(), |found| found.lesson.id.to_owned())
 }
 
 fn word_of<T: PartialEq + Copy>(table: &[(T, &'static str)], value: T) -> &'static str {

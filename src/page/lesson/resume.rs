@@ -1,4 +1,4 @@
-//! The point at which the learner stopped, persisted in local storage.
+//! The point at which the learner stopped in each lesson, persisted in local storage.
 
 use super::answers::Answers;
 use super::catalogue::{LessonPosition, core_course, next_of};
@@ -7,6 +7,7 @@ use super::stops::Stop;
 use crate::base::storage;
 use crate::base::storage::{Area, Kind};
 
+/// The key of the last point. That of any other lesson has a dot and its id appended.
 const RESUME: &str = "lockstep.resume";
 
 /// The tab that moved last decides.
@@ -31,25 +32,49 @@ impl ResumePoint {
         Self { place, stop: Stop::Intro, step: 0, is_solved: false, answers: Answers::default() }
     }
 
-    /// Loads the point at which the learner stopped.
-    pub(crate) fn load() -> Option<Self> {
+    fn last() -> Option<Self> {
         Self::parse(&storage::read(Area::Shared, RESUME)?)
     }
 
+    /// Loads the point at which the learner left a lesson.
+    pub(crate) fn of(id: &str) -> Option<Self> {
+        let own = || Self::parse(&storage::read(Area::Shared, &format!("{RESUME}.{id}"))?);
+        Self::last().filter(|last| last.place.lesson.id == id).or_else(own)
+    }
+
+    /// Like [`Self::of`], if the lesson has something left.
+    pub(crate) fn unfinished(id: &str, progress: &Progress) -> Option<Self> {
+        Self::of(id).filter(|point| point.stop != Stop::Intro && !point.is_finished(progress))
+    }
+
+    /// A lesson is done at its last step, but goes on to its takeaway.
+    fn is_finished(&self, progress: &Progress) -> bool {
+        let is_revisit =
+            self.step < self.place.lesson.steps && progress.is_done(self.place.lesson.id);
+        self.stop == Stop::Takeaway || is_revisit
+    }
+
     pub(crate) fn save(&self) {
+        if let Some(last) = Self::last().filter(|last| last.place != self.place) {
+            let key = format!("{RESUME}.{}", last.place.lesson.id);
+            storage::write_quietly(&POINT, &key, &last.print());
+        }
         storage::write_quietly(&POINT, RESUME, &self.print());
     }
 
     /// Returns where Continue leads: into the open lesson, to the one after a finished lesson, or to
     /// the first unfinished core lesson. `None` means that the core course is complete.
     pub(crate) fn suggested(progress: &Progress) -> Option<Self> {
-        let last = Self::load();
-        if last.as_ref().is_some_and(|last| last.stop != Stop::Takeaway) {
+        let is_done = |place: &LessonPosition| progress.is_done(place.lesson.id);
+        let is_complete = core_course().all(|place| is_done(&place));
+        let last = Self::last().filter(|last| !(is_complete && last.place.is_core()));
+        if last.as_ref().is_some_and(|last| !last.is_finished(progress)) {
             return last;
         }
+
         let next = last.and_then(|last| next_of(last.place.lesson.id));
-        let mut candidates = next.into_iter().chain(core_course());
-        candidates.find(|place| !progress.is_done(place.lesson.id)).map(Self::start_of)
+        let place = next.into_iter().chain(core_course()).find(|place| !is_done(place))?;
+        Some(Self::unfinished(place.lesson.id, progress).unwrap_or_else(|| Self::start_of(place)))
     }
 
     /// Returns the remaining share of the lesson's estimated time.
@@ -122,7 +147,7 @@ mod tests {
         ] {
             let text = format!("{CRASH} {rest}");
             point(&text).save();
-            let loaded = ResumePoint::load().unwrap();
+            let loaded = ResumePoint::of(CRASH).unwrap();
             assert_eq!((loaded.stop, loaded.print()), (stop, text));
         }
     }
@@ -153,6 +178,17 @@ mod tests {
         assert_eq!(suggested(), None);
         point("05-1-poison-message 3 takeaway").save();
         assert_eq!(suggested(), Some(("5.2".into(), Stop::Intro)));
+    }
+
+    #[test]
+    fn continue_skips_a_lesson_that_is_done_and_open_again() {
+        ResumePoint::start_of(core_course().next().unwrap()).save();
+        core_course().take(3).for_each(|place| Progress::remember(place.lesson.id, Mark::Done));
+        assert_eq!(suggested(), Some(("C4".into(), Stop::Intro)));
+
+        core_course().for_each(|place| Progress::remember(place.lesson.id, Mark::Done));
+        point(&format!("{CRASH} 9 exercise")).save();
+        assert_eq!(suggested(), None);
     }
 
     #[test]

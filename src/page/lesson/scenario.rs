@@ -43,8 +43,8 @@ pub(crate) struct Scenario {
 pub(crate) struct Changed {
     /// The lesson id.
     pub id: Rc<str>,
-    /// The original source; `None` if the edit came from a link without it.
-    pub text: Option<Rc<str>>,
+    /// The original source.
+    pub text: Rc<str>,
     /// Time at which the edited run diverges from the original, in ms. Lesson text from then on
     /// describes the original run. `None` if the runs do not diverge.
     pub parts_ms: Option<Ms>,
@@ -132,9 +132,9 @@ impl Scenario {
         self.program.focuses.iter().find(|focus| focus.step_line == line)
     }
 
-    /// Parses a user's source, where `open` is the previously open scenario. A source with a
-    /// lesson's title is an edit of that lesson; one identical to the lesson, or to a released
-    /// version of it, is the lesson itself.
+    /// Parses a user's source, where `open` is the previously open scenario. A source with the
+    /// title and some of the steps of the last open lesson is an edit of it. One that is identical to
+    /// that lesson, or to a released version of any, is the lesson itself.
     ///
     /// An edited lesson counts as diverging from the start until [`Self::divergence_search`] has run.
     ///
@@ -148,10 +148,11 @@ impl Scenario {
         if lesson.as_deref() == Some(text) || is_released(id, text) {
             return Ok(Self { id: id.into(), ..own });
         }
-        Ok(Self {
-            changed: Some(Changed { id: id.into(), text: lesson, parts_ms: Some(0) }),
-            ..own
-        })
+
+        let changed = lesson
+            .filter(|lesson| has_steps_of(&own.program, lesson))
+            .map(|text| Changed { id: id.into(), text, parts_ms: Some(0) });
+        Ok(Self { changed, ..own })
     }
 
     /// Parses a source from a link as an edit of the given lesson.
@@ -162,10 +163,10 @@ impl Scenario {
         Ok(Self { from_link: true, ..Self::of_own(text, &Self::read(id, lesson)?)? })
     }
 
-    /// Prepares the search for the divergence from the original, if this is an edit of a known
-    /// lesson source. Pass its result to [`Self::set_divergence_ms`].
+    /// Prepares the search for the divergence from the original, if this is an edit of a
+    /// lesson. Pass its result to [`Self::set_divergence_ms`].
     pub(crate) fn divergence_search(&self) -> Option<DivergenceSearch> {
-        DivergenceSearch::new(self.changed.as_ref()?.text.as_ref()?, &self.program)
+        DivergenceSearch::new(&self.changed.as_ref()?.text, &self.program)
     }
 
     /// Stores the result of the divergence search. The first result stays.
@@ -178,11 +179,12 @@ impl Scenario {
         self.found_divergence_ms.get().copied().unwrap_or(self.changed.as_ref()?.parts_ms)
     }
 
-    /// Returns the id of the lesson that `text` is an edit of, unless that is the last open lesson.
+    /// Returns the id of the lesson that `text` may be an edit of, unless that is the last open lesson.
     pub(crate) fn lesson_behind(&self, text: &str) -> Option<&'static str> {
-        let title = lockstep_scenario::load(text).ok()?.title;
+        let program =
+            lockstep_scenario::load(text).ok().filter(|program| !program.steps.is_empty())?;
         let known = self.last_lesson().map(|(id, _)| id);
-        titled(title.get(Lang::En)).filter(|id| known.as_deref() != Some(id))
+        titled(program.title.get(Lang::En)).filter(|id| known.as_deref() != Some(id))
     }
 
     /// Returns the id and source of the current or last open lesson.
@@ -206,12 +208,9 @@ impl Scenario {
         }
     }
 
-    /// Returns the unedited source of that lesson, if known.
-    pub(crate) fn lesson_text(&self) -> Option<Rc<str>> {
-        match &self.changed {
-            Some(changed) => changed.text.clone(),
-            None => Some(Rc::clone(&self.text)),
-        }
+    /// Returns the unedited source of that lesson, or else its own.
+    pub(crate) fn lesson_text(&self) -> Rc<str> {
+        Rc::clone(self.changed.as_ref().map_or(&self.text, |changed| &changed.text))
     }
 
     /// Whether the lesson text for `at_ms` is outdated, because this run has diverged by then.
@@ -228,6 +227,16 @@ impl Scenario {
     pub(crate) fn step_at(&self, now_ms: Ms) -> Option<usize> {
         self.program.steps.iter().take_while(|step| step.at_ms <= now_ms).count().checked_sub(1)
     }
+}
+
+/// Whether a program has a caption of a lesson, or the times of most of its steps. A release may reword
+/// every caption.
+fn has_steps_of(program: &Program, lesson: &str) -> bool {
+    let steps = lockstep_scenario::load(lesson).map(|lesson| lesson.steps).unwrap_or_default();
+    let own = || program.steps.iter();
+    let same_times = steps.iter().filter(|step| own().any(|own| own.at_ms == step.at_ms)).count();
+    2 * same_times > steps.len()
+        || steps.iter().any(|step| own().any(|own| own.text.en == step.text.en))
 }
 
 /// Keywords of narrative lines, which do not affect the run.
@@ -386,12 +395,13 @@ mod tests {
     }
 
     #[test]
-    fn an_edit_without_its_original_diverges_from_the_start() {
-        let other = FIRST_TEXT.replace("series", "series ").replace("  ", " ");
-        let open = Scenario::read("01-3-offsets-and-lag", FIRST_TEXT).unwrap();
-        let changed = searched(Scenario::of_own(&other, &open).unwrap());
-        let known = changed.changed.as_ref().unwrap();
-        assert_eq!((&*known.id, &known.text, known.parts_ms), (FIRST, &None, Some(0)));
+    fn a_title_alone_makes_no_lesson() {
+        let title = FIRST_TEXT.lines().next().unwrap();
+        for steps in ["", "beat 1s My own step.\n"] {
+            let own = format!("{title}\ntopic t\n{steps}");
+            assert_eq!(Scenario::of_own(&own, &lesson()).unwrap().lesson_id(), None);
+            assert_eq!(Scenario::of_link(&own, FIRST, FIRST_TEXT).unwrap().lesson_id(), None);
+        }
     }
 
     #[test]

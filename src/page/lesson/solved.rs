@@ -25,8 +25,12 @@ impl SolvedExercises {
         Self(storage::read(Area::Shared, SOLVED).unwrap_or_default())
     }
 
+    pub(crate) fn ids(&self) -> impl Iterator<Item = &str> {
+        self.0.split_whitespace()
+    }
+
     pub(crate) fn contains(&self, id: &str) -> bool {
-        self.0.split_whitespace().any(|solved| solved == id)
+        self.ids().any(|solved| solved == id)
     }
 
     pub(crate) fn remember(id: &str) {

@@ -7,7 +7,7 @@ use lockstep_sim::base::hash::StableHasher;
 use lockstep_sim::base::ids::Ms;
 
 use crate::base::storage;
-use crate::base::storage::{Area, File, Kind, title_of};
+use crate::base::storage::{Area, File, Kind};
 use crate::i18n::clock;
 
 pub(crate) const PREFIX: &str = "lockstep.bookmarks.";
@@ -30,15 +30,6 @@ pub(crate) struct Bookmarks {
     /// The custom scenario's source that the key is derived from.
     source: Option<Rc<str>>,
     at_ms: BTreeSet<Ms>,
-}
-
-/// Whether a source is not an edit of the one that it replaces: it has another title, and most of its
-/// lines are new.
-pub(crate) fn is_other_scenario(replaced: &str, source: &str) -> bool {
-    let known: BTreeSet<&str> = replaced.lines().collect();
-    let lines = || source.lines().filter(|line| !line.is_empty());
-    title_of(replaced) != title_of(source)
-        && 2 * lines().filter(|line| known.contains(line)).count() < lines().count()
 }
 
 impl Bookmarks {

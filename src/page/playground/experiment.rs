@@ -384,6 +384,11 @@ impl Experiment {
         };
 
         self.rewrite.take_if(|rewrite| *rewrite.after != *present.text);
+        if let Some(Rewrite { change: Change::Fix(fix), before, .. }) = &mut self.rewrite
+            && let Some(translated) = fix.translated(before, present.locale)
+        {
+            *fix = translated.into();
+        }
         report.fix = self.rewrite.as_ref().and_then(Rewrite::fix);
         let past = &actions[..actions.partition_point(|index| journal[*index].0 <= now_ms)];
         let last = last_change(self.rewrite.as_ref(), run, past);

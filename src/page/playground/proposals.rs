@@ -50,13 +50,13 @@ pub(crate) fn propose_steps(
         Proposer { scenario, replay, experiment, locale, is_late, steps: Vec::new() };
 
     let actions = actions(&scenario.program);
-    for (index, (at_ms, command)) in actions.iter().enumerate() {
+    for (index, (at_ms, commands)) in actions.iter().enumerate() {
         let last_ms = now_ms.max(*at_ms) + LOOK_AHEAD_MS;
         let end_ms = end_of_action_ms(&scenario.program, *at_ms, last_ms);
 
         // The last action is always described, because it has the outcome of the run.
         let is_wanted = proposer.steps.len() < MAX_STEPS || index + 1 == actions.len();
-        if is_wanted && proposer.describe(command, *at_ms, end_ms).is_none() {
+        if is_wanted && proposer.describe(commands, *at_ms, end_ms).is_none() {
             break;
         }
     }
@@ -77,26 +77,33 @@ pub(crate) fn moved_step_ms(earlier: &str, changed: &str, step_ms: Ms) -> Option
     Some(step_of(&changed, moved_ms))
 }
 
-/// Returns the time before the command that follows an action, or `last_ms` if none follows.
+/// Returns a time before the command that follows an action, or `last_ms` if none follows. It leaves
+/// a millisecond for a question, whose picture must not show that command.
 fn end_of_action_ms(program: &Program, at_ms: Ms, last_ms: Ms) -> Ms {
     let later = program.commands.iter().map(|planned| planned.at_ms).filter(|ms| *ms > at_ms);
-    later.min().map_or(last_ms, |next_ms| next_ms - 1).min(program.until_ms)
+    later.min().map_or(last_ms, |next_ms| (next_ms - 2).max(at_ms)).min(program.until_ms)
 }
 
-/// Returns one action for each time. Consecutive sends of a producer become one, at the last time.
-fn actions(program: &Program) -> Vec<(Ms, Command)> {
+/// Returns the actions, each at its last time. Consecutive sends of a producer become one, and so do
+/// commands that are at most a millisecond apart.
+fn actions(program: &Program) -> Vec<(Ms, Vec<Command>)> {
     let journal = program.journal();
-    let mut actions: Vec<(Ms, Command)> = Vec::new();
+    let mut actions: Vec<(Ms, Vec<Command>)> = Vec::new();
     for index in Script::default().actions(&journal) {
         let (at_ms, mut command) = journal[index].clone();
         if at_ms > program.until_ms {
             break;
         }
 
-        actions.pop_if(|(earlier_ms, earlier)| {
-            merge_sends(earlier, &mut command) || *earlier_ms == at_ms
+        let earlier = actions.pop_if(|(earlier_ms, earlier)| {
+            let is_close = at_ms - *earlier_ms <= 1;
+            let may_merge = is_close || earlier.len() == 1;
+            let merged = earlier.pop_if(|last| may_merge && merge_sends(last, &mut command));
+            is_close || merged.is_some()
         });
-        actions.push((at_ms, command));
+        let mut commands = earlier.map(|(_, commands)| commands).unwrap_or_default();
+        commands.push(command);
+        actions.push((at_ms, commands));
     }
     actions
 }
@@ -120,13 +127,15 @@ fn merge_sends(earlier: &mut Command, later: &mut Command) -> bool {
 
 impl Proposer<'_> {
     /// Adds the step of an action, and that of its outcome by `end_ms` if that is another.
-    fn describe(&mut self, command: &Command, at_ms: Ms, end_ms: Ms) -> Option<()> {
+    fn describe(&mut self, commands: &[Command], at_ms: Ms, end_ms: Ms) -> Option<()> {
         let effect_ms = (at_ms + EFFECT_MS).min(end_ms);
         let effect = self.report(effect_ms)?;
-        let heading = self.action_text(command);
+        let texts: Vec<String> = commands.iter().map(|command| self.action_text(command)).collect();
+        let heading = texts.join(self.locale.pick(" ", ""));
 
         // Below the action's heading, a problem with another cause would seem to be its result.
-        let is_of_action = effect.lead.contains(&effect.last_change) || is_routine(command);
+        let is_of_action =
+            effect.lead.contains(&effect.last_change) || commands.iter().all(is_routine);
         let unrelated = Report::default();
         let effect = if is_of_action && !self.is_known(&effect) { &effect } else { &unrelated };
         self.add(effect_ms, [heading, self.sentence(effect)], effect);

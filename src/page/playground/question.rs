@@ -18,6 +18,8 @@ const SETTLING_MS: Ms = 1_750;
 const SEARCH_STEP_MS: usize = 500;
 const LATEST_ANSWER_MS: Ms = 180_000;
 
+const CLIENTS: [Clients; 2] = [Clients::Remoting, Clients::Grpc];
+
 macro_rules! questions {
     ($($id:literal,)*) => {
         &[$(Question {
@@ -75,16 +77,22 @@ pub(crate) struct Asked {
 
 impl Asked {
     /// Recognises a question by its source, so that a link, a reload and Undo all find its answer.
-    pub(super) fn of(source: &str) -> Option<Self> {
+    pub(crate) fn of(source: &str) -> Option<Self> {
         let question = *ALL.iter().find(|one| source.contains(one.title(Locale::En)))?;
-        let mut scenarios =
-            [Clients::Remoting, Clients::Grpc].into_iter().filter_map(|one| question.scenario(one));
-        let (_, from_ms) = scenarios.find(|(own, _)| own.trim_end() == source.trim_end())?;
+        let mut scenarios = CLIENTS.into_iter().filter_map(|one| question.scenario(one));
+        let is_source = |text: &str| text.trim_end() == source.trim_end();
+        let (_, from_ms) = scenarios.find(|(own, _)| {
+            is_source(own)
+                || CLIENTS
+                    .iter()
+                    .filter_map(|to| switched_back(own, *to))
+                    .any(|text| is_source(&text))
+        })?;
 
         Some(Self { question, period: from_ms..question.answer_ms(source)? })
     }
 
-    pub(super) fn answer(&self, locale: Locale) -> Headline {
+    pub(crate) fn answer(&self, locale: Locale) -> Headline {
         let text = self.question.value(locale.pick("answer", "answer-zh")).unwrap_or_default();
         let (lead, rest) = text.split_once(" | ").unwrap_or((text, ""));
         Headline::whole([lead, rest, ""], Headline::ANSWER)
@@ -93,6 +101,12 @@ impl Asked {
     pub(crate) fn is_about_routing(&self) -> bool {
         self.question.file.lines().any(|line| line == "routing")
     }
+}
+
+/// Returns a source after a switch to the other clients and back to these, which changes its spelling.
+fn switched_back(source: &str, clients: Clients) -> Option<String> {
+    let other = CLIENTS.into_iter().find(|other| *other != clients)?;
+    Some(Conversion::of(&Conversion::of(source, other).ok()?.text, clients).ok()?.text)
 }
 
 impl Question {

@@ -1,17 +1,19 @@
 //! Recent scenarios: the texts that were in the editor or made in the playground, in any tab.
-//! Each has its own storage key,
-//! the hash of its text, so tabs do not overwrite each other's entries.
+//! The storage key of each is the hash of its text, so tabs do not overwrite each other's entries.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
+use lockstep_scenario::without_notes;
 use lockstep_sim::base::hash::StableHasher;
 
+use crate::base::document::DocumentId;
 use crate::base::storage;
-use crate::base::storage::{Area, File, Kind};
+use crate::base::storage::{Area, File, Kind, title_of};
 
 pub(crate) const PREFIX: &str = "lockstep.recent.";
 
-/// Limits on the number and total size of the entries that are not drafts.
+/// Limits on the number and total size of older versions and discarded drafts.
 const MAX_ENTRIES: usize = 20;
 const MAX_BYTES: usize = 500_000;
 
@@ -38,21 +40,44 @@ pub(crate) struct Entry {
     pub status: Status,
     /// Time of the last change, in ms since the Unix epoch.
     pub at_ms: u64,
+    /// `None` until it is run, and in format 1.
+    document: Option<DocumentId>,
     pub text: String,
 }
 
 impl Entry {
-    /// Parses a line such as `draft 1700000000000` and the text after it. A value without such a
-    /// line is a draft as a whole.
+    /// Parses a line such as `run 1700000000000 1699999990000` and the text after it. A value without
+    /// such a line is a draft as a whole.
     fn parse(value: &str) -> Self {
         let parsed = || {
             let (header, text) = value.split_once('\n')?;
-            let (word, at_ms) = header.split_once(' ')?;
+            let mut words = header.split(' ');
+            let word = words.next()?;
             let (status, _) = STATUSES.into_iter().find(|(_, known)| *known == word)?;
-            Some((status, at_ms.parse().ok()?, text))
+            let at_ms = words.next()?.parse().ok()?;
+            let document = words.next().and_then(|id| id.parse().ok()).map(DocumentId);
+            Some(Self { status, at_ms, document, text: text.to_owned() })
         };
-        let (status, at_ms, text) = parsed().unwrap_or((Status::Draft, 0, value));
-        Self { status, at_ms, text: text.to_owned() }
+        let whole = || Self { status: Status::Draft, at_ms: 0, document: None, text: value.into() };
+        parsed().unwrap_or_else(whole)
+    }
+
+    fn save(&self) {
+        if self.text.trim().is_empty() {
+            return;
+        }
+
+        let word =
+            STATUSES.iter().find(|(known, _)| *known == self.status).map_or("", |(_, word)| word);
+        let document = self.document.map(|id| format!(" {}", id.0)).unwrap_or_default();
+        let value = format!("{word} {}{document}\n{}", self.at_ms, self.text);
+        let is_discarded = self.status == Status::Discarded;
+        let write = if is_discarded { storage::write_quietly } else { storage::write };
+        write(&RECENT, &key(&self.text), &value);
+
+        if self.status != Status::Draft {
+            remove_old_versions();
+        }
     }
 }
 
@@ -60,8 +85,17 @@ fn key(text: &str) -> String {
     format!("{PREFIX}{:016x}", StableHasher::of(&text))
 }
 
+fn entry_of(text: &str) -> Option<Entry> {
+    Some(Entry::parse(&storage::read(Area::Shared, &key(text))?))
+}
+
 fn status_of(text: &str) -> Option<Status> {
-    Some(Entry::parse(&storage::read(Area::Shared, &key(text))?).status)
+    Some(entry_of(text)?.status)
+}
+
+/// Returns the document of which a text is a version.
+pub(crate) fn document_of(text: &str) -> Option<DocumentId> {
+    entry_of(text)?.document
 }
 
 /// Returns the entries with their keys, newest first.
@@ -76,27 +110,26 @@ pub(crate) fn entries() -> Vec<(String, Entry)> {
     entries
 }
 
+/// Returns the user's own version of a source from a link, which has no notes or comments.
+pub(crate) fn with_notes(public: &str) -> Option<String> {
+    let runs = entries().into_iter().filter(|(_, entry)| entry.status == Status::Run);
+    let mut namesakes =
+        runs.map(|(_, entry)| entry.text).filter(|text| title_of(text) == title_of(public));
+    namesakes.find(|text| without_notes(text).as_deref().unwrap_or(text) == public)
+}
+
 /// Whether there is an entry with a text other than this one.
 pub(crate) fn has_other_than(text: &str) -> bool {
     let own = key(text);
     storage::keys(Area::Shared, PREFIX).iter().any(|key| *key != own)
 }
 
-/// Adds a text or changes its status. A text that has been run keeps that status, and a blank one
+/// Adds a draft or changes its status. A text that has been run keeps that status, and a blank one
 /// is ignored.
 pub(crate) fn record(text: &str, status: Status, now_ms: u64) {
-    if text.trim().is_empty() {
-        return;
-    }
-    let status = status_of(text).filter(|known| *known == Status::Run).unwrap_or(status);
-    let word = STATUSES.iter().find(|(known, _)| *known == status).map_or("", |(_, word)| word);
-    let value = format!("{word} {now_ms}\n{text}");
-    if status == Status::Draft {
-        storage::write(&RECENT, &key(text), &value);
-    } else {
-        storage::write_quietly(&RECENT, &key(text), &value);
-        remove_oldest();
-    }
+    let run = entry_of(text).filter(|known| known.status == Status::Run);
+    let (status, document) = run.map_or((status, None), |run| (run.status, run.document));
+    Entry { status, at_ms: now_ms, document, text: text.to_owned() }.save();
 }
 
 /// Adds a draft unless it is listed.
@@ -122,23 +155,39 @@ pub(crate) fn edit(old: Option<&str>, new: Option<&str>, now_ms: u64) {
     }
 }
 
-/// Records a scenario that the playground has run. It replaces `earlier`, a version that was recorded
-/// in the same way.
-pub(crate) fn record_version(earlier: Option<&str>, text: &str, now_ms: u64) {
-    record(text, Status::Run, now_ms);
+/// Records a source that has been run. It replaces `earlier` if that is a version of the same
+/// document.
+pub(crate) fn record_version(document: DocumentId, earlier: Option<&str>, text: &str, now_ms: u64) {
+    let document = Some(document);
+    Entry { status: Status::Run, at_ms: now_ms, document, text: text.to_owned() }.save();
+
     let is_saved = storage::is_saved(Area::Shared, &key(text)) && status_of(text).is_some();
-    if let Some(earlier) = earlier.filter(|earlier| *earlier != text && is_saved) {
+    let is_replaced = |earlier: &&str| *earlier != text && document_of(earlier) == document;
+    // The last version that fitted into storage remains.
+    let is_needed = |earlier: &str| !is_saved && storage::is_saved(Area::Shared, &key(earlier));
+    if let Some(earlier) = earlier.filter(is_replaced).filter(|earlier| !is_needed(earlier)) {
         storage::remove(Area::Shared, &key(earlier));
     }
 }
 
-fn remove_oldest() {
+/// Applies the limits. The last stored version of a document stays, under each title that it has had.
+fn remove_old_versions() {
+    let all = entries();
+    let mut seen = BTreeSet::new();
+    let old = all.iter().filter(|(key, entry)| match (entry.status, entry.document) {
+        (Status::Draft, _) | (Status::Run, None) => false,
+        (Status::Discarded, _) => true,
+        (Status::Run, Some(document)) => {
+            let name = (document, title_of(&entry.text));
+            storage::is_saved(Area::Shared, key) && !seen.insert(name)
+        }
+    });
+
     let mut bytes = 0;
-    let others = entries().into_iter().filter(|(_, entry)| entry.status != Status::Draft);
-    for (index, (key, entry)) in others.enumerate() {
+    for (index, (key, entry)) in old.enumerate() {
         bytes += entry.text.len();
         if index >= MAX_ENTRIES || (index > 0 && bytes > MAX_BYTES) {
-            storage::remove(Area::Shared, &key);
+            storage::remove(Area::Shared, key);
         }
     }
 }
@@ -147,6 +196,8 @@ fn remove_oldest() {
 mod tests {
     use super::*;
     use crate::base::storage::in_memory::{in_other_tab, set, set_full};
+
+    const DOCUMENT: DocumentId = DocumentId(1);
 
     fn listed() -> Vec<(Status, String)> {
         entries().into_iter().map(|(_, entry)| (entry.status, entry.text)).collect()
@@ -165,7 +216,7 @@ mod tests {
 
     #[test]
     fn editing_a_text_that_was_run_or_clearing_a_draft_keeps_it() {
-        record("a", Status::Run, 1);
+        record_version(DOCUMENT, None, "a", 1);
         record("a", Status::Draft, 2);
         edit(Some("a"), Some("ab"), 3);
         edit(Some("ab"), Some(""), 4);
@@ -174,25 +225,38 @@ mod tests {
 
     #[test]
     fn a_version_replaces_the_earlier_one_only_once_it_is_saved() {
-        record_version(None, "a", 1);
-        record_version(Some("a"), "b", 2);
+        record_version(DOCUMENT, None, "a", 1);
+        record_version(DOCUMENT, Some("a"), "b", 2);
         assert_eq!(listed(), [(Status::Run, "b".into())]);
         set_full(true);
-        record_version(Some("b"), "c", 3);
+        record_version(DOCUMENT, Some("b"), "c", 3);
         assert_eq!(in_other_tab(listed), [(Status::Run, "b".into())]);
     }
 
     #[test]
-    fn the_limits_never_remove_a_draft() {
-        record("draft", Status::Draft, 0);
+    fn the_limits_remove_only_older_versions() {
+        let kept = ["a draft", "another document", "format 1", "title Old\n"];
+        record(kept[0], Status::Draft, 0);
+        record_version(DocumentId(2), None, kept[1], 0);
+        set(Area::Shared, &key(kept[2]), "run 0\nformat 1");
+        record_version(DOCUMENT, None, kept[3], 0);
         for time in 1..=30 {
-            record(&time.to_string(), Status::Run, time);
+            record_version(DOCUMENT, None, &time.to_string(), time);
         }
-        assert_eq!(listed().len(), MAX_ENTRIES + 1);
-        assert_eq!(listed()[MAX_ENTRIES - 1], (Status::Run, "11".into()));
-        let large = "x".repeat(MAX_BYTES + 1);
-        record(&large, Status::Run, 31);
-        assert_eq!(listed(), [(Status::Run, large), (Status::Draft, "draft".into())]);
+        assert_eq!(listed().len(), 1 + MAX_ENTRIES + kept.len());
+        assert_eq!(listed()[MAX_ENTRIES], (Status::Run, "10".into()));
+
+        record_version(DOCUMENT, None, &"x".repeat(MAX_BYTES + 1), 31);
+        record_version(DOCUMENT, None, "last", 32);
+        assert_eq!(listed().len(), 2 + kept.len());
+        assert!(kept.iter().all(|text| status_of(text).is_some()));
+    }
+
+    #[test]
+    fn a_full_store_warns_about_a_scenario_that_was_run() {
+        set_full(true);
+        record_version(DOCUMENT, None, "a", 1);
+        assert_eq!(storage::unsaved_files(), [File::titled("a", "scn")]);
     }
 
     #[test]

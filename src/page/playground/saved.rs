@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::fix::TriedFix;
+use crate::base::document::DocumentId;
 use crate::base::history::Version;
 use crate::base::storage;
 use crate::base::storage::{Area, File, Kind};
@@ -43,6 +44,8 @@ pub(crate) struct Origin {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct SavedRun {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub document: Option<DocumentId>,
     pub run: Version,
     /// The run to which Reset returns.
     pub start: Version,

@@ -6,6 +6,7 @@ use crate::i18n::Locale;
 use crate::lesson::choices::shown_choices;
 use crate::lesson::scenario::{Scenario, lang};
 use crate::lesson::stops::{Stop, stops};
+use crate::playground::{Asked, is_shop};
 
 pub(crate) const MAX_CLIP_MINUTES: u32 = 3;
 
@@ -56,6 +57,15 @@ impl ClipRange {
     }
 }
 
+/// Returns the title of a picture or a clip. A run of the playground has only its question, if any.
+pub(crate) fn title(scenario: &Scenario, locale: Locale) -> &str {
+    if is_shop(&scenario.text) {
+        scenario.program.framing.question.get(lang(locale))
+    } else {
+        scenario.title(locale)
+    }
+}
+
 #[derive(Default)]
 pub(crate) struct Caption {
     pub heading: String,
@@ -67,8 +77,12 @@ impl Caption {
         Self { heading: heading.replace('`', ""), text: text.replace('`', "") }
     }
 
-    /// Returns the lesson's words for a stop, if it has any.
-    pub(crate) fn of(scenario: &Scenario, stop: Stop, locale: Locale) -> Option<Self> {
+    /// Returns the words of the lesson or the ready question for a stop, if it has any.
+    pub(crate) fn of(
+        scenario: &Scenario,
+        (stop, at_ms): (Stop, Ms),
+        locale: Locale,
+    ) -> Option<Self> {
         let program = &scenario.program;
         let language = lang(locale);
 
@@ -85,7 +99,12 @@ impl Caption {
                     .collect();
                 Self::new(program.asks[index].question.get(language), &choices.join(" · "))
             }
-            _ => return None,
+            Stop::Outcome => {
+                let asked = Asked::of(&scenario.text).filter(|asked| asked.period.end <= at_ms)?;
+                let answer = asked.answer(locale);
+                Self::new(&answer.lead, &answer.outcome)
+            }
+            Stop::Exercise | Stop::Takeaway => return None,
         })
     }
 

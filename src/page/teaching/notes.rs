@@ -3,7 +3,7 @@
 use lockstep_scenario::{Program, Text};
 
 use super::track::{Item, NoteTarget};
-use crate::lesson::slides::SlideKind;
+use crate::lesson::slides::{SlideKind, slides};
 
 /// Returns the speaker notes of a slide: the track's, then the lesson's own.
 pub(crate) fn notes<'a>(
@@ -11,6 +11,14 @@ pub(crate) fn notes<'a>(
     program: &'a Program,
     item: Option<&'a Item>,
 ) -> Vec<&'a Text> {
+    // A lesson that begins at time 0 has no title slide.
+    let stands_in = kind != SlideKind::Intro && slides(program, true)[0].kind == kind;
+    let intro =
+        item.filter(|_| stands_in).into_iter().flat_map(|item| item.notes_for(NoteTarget::Intro));
+    intro.chain(own_notes(kind, program, item)).collect()
+}
+
+fn own_notes<'a>(kind: SlideKind, program: &'a Program, item: Option<&'a Item>) -> Vec<&'a Text> {
     let of_track = |target| item.into_iter().flat_map(move |item| item.notes_for(target));
     match kind {
         SlideKind::Step(index) => {
@@ -58,5 +66,16 @@ mod tests {
             notes(Step(step), &program, track.items.first()).iter().map(|t| &*t.en).collect()
         };
         assert_eq!((texts(0), texts(1)), (vec![], vec!["Track.", "Own."]));
+    }
+
+    #[test]
+    fn the_first_slide_has_the_notes_of_a_missing_title_slide() {
+        let source = "topic t\nbeat 0 First.\n";
+        let mut item =
+            Item::new(crate::teaching::track::Content::own(source).expect("it is valid"));
+        item.set_note((NoteTarget::Intro, 0), "Welcome.", crate::i18n::Locale::En);
+
+        let program = lockstep_scenario::load(source).expect("it is valid");
+        assert_eq!(notes(SlideKind::Step(0), &program, Some(&item)), [&item.notes[0].text]);
     }
 }

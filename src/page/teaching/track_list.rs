@@ -35,7 +35,7 @@ pub(crate) struct TrackList {
 
 pub(crate) enum Action {
     Select(usize),
-    /// Selects a track, and adds it unless an equal one is listed.
+    /// Selects a track, and adds it unless it is listed. One that lacks only its notes gets them.
     Open(Track),
     /// Adds a track and edits it.
     Create(Track),
@@ -76,9 +76,16 @@ impl TrackList {
         match action {
             Action::Select(index) => (self.selected, self.is_editing) = (index, false),
             Action::Open(track) => {
-                match self.position(&track) {
-                    Some(index) => self.selected = index,
-                    None => self.apply(Action::Create(track)),
+                let public = self
+                    .position(&track.without_notes())
+                    .filter(|index| self.entries[*index].key.is_some());
+                match (self.position(&track), public) {
+                    (Some(index), _) => self.selected = index,
+                    (None, Some(index)) => {
+                        self.selected = index;
+                        self.apply(Action::Change(track));
+                    }
+                    (None, None) => self.apply(Action::Create(track)),
                 }
                 self.is_editing = false;
             }
@@ -190,6 +197,15 @@ mod tests {
         theirs.apply(Action::Delete);
         ours.apply(Action::Change(track("Ours")));
         assert!(TrackList::load().position(&track("Ours")).is_some());
+    }
+
+    #[test]
+    fn a_teachers_copy_completes_the_track_without_notes() {
+        let whole = Track::parse("track 2\nslide Hello\nnote Smile.\n").unwrap();
+        let mut list = TrackList::load();
+        list.apply(Action::Open(whole.without_notes()));
+        list.apply(Action::Open(whole.clone()));
+        assert_eq!(Vec::from_iter(store::tracks().into_iter().map(|(_, track)| track)), [whole]);
     }
 
     #[test]

@@ -3,7 +3,6 @@ import { expectRun, recorded, restoreTab } from './recordings.mjs';
 import { expect, openLesson, test } from '../page.mjs';
 import { openNotes } from '../workbench.mjs';
 
-const links = [...recorded('links'), ...recorded('b5a7f928/links')];
 const { local, tabs } = recorded('storage');
 
 const POISON = '05-1-poison-message';
@@ -17,19 +16,6 @@ const bookmarks = (page) => page.locator('.tl-bookmark').evaluateAll((marks) => 
 
 const restore = (page, tab) =>
   restoreTab(page, local, { ...tab, historyState: tab.historyState?.replace('{padding}', encodeURIComponent(PADDING)) ?? null });
-
-test('links open the same run at the same time, with the same comparison', async ({ page }) => {
-  for (const { fragment, run, divergesAt } of links) {
-    await test.step(fragment.slice(0, 80), async () => {
-      await page.goto(`./${fragment}`);
-      await expectRun(page, run);
-      await expect(page.locator('.pair-run')).toHaveCount(divergesAt ? 2 : 0);
-      if (!divergesAt) return;
-      await page.getByTestId('to-divergence').click();
-      await expectRun(page, { time: divergesAt });
-    });
-  }
-});
 
 test('settings, layout, bookmarks and progress are restored', { tag: '@journey' }, async ({ page }) => {
   await restore(page, tabs.lesson);

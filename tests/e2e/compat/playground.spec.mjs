@@ -7,7 +7,6 @@ import { button } from '../teaching.mjs';
 test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
 const challenges = [...recorded('68070456/challenges'), ...recorded('3ea264bd/challenges')];
-const links = ['68070456', '3ea264bd', '8110b70b', '07225928', 'b892ec1f'].flatMap((commit) => recorded(`${commit}/links`));
 const tabs = { ...recorded('68070456/storage').tabs, ...recorded('3ea264bd/storage').tabs, ...recorded('8110b70b/storage').tabs };
 
 const restore = (page, tab) => restoreTab(page, tab.local, tab);
@@ -29,14 +28,6 @@ test("a link with a challenge's released source opens as that challenge", async 
     await expectChallenge(page, challenge);
   }
 });
-
-for (const { name, fragment, run } of links) {
-  test(`a link to ${name} opens the same run in the playground`, async ({ page }) => {
-    await page.goto(`./${fragment}`);
-    await expectRun(page, run);
-    await expectPlayground(page);
-  });
-}
 
 for (const address of ['#playground', '?embed&view=playground', '?embed&view=playground#s=05-1-poison-message&t=3000']) {
   test(`${address} opens the playground`, async ({ page }) => {

@@ -16,6 +16,8 @@ const SCREENS = {
 
 /** The panel of each value of the link parameter `tab` that shares its tab with another. */
 const PANELS = {
+  order: '.panel[data-tab=charts]',
+  routing: '.panel[data-tab=charts]',
   log: '.panel[data-tab=log]:not(:has(.sequence-bar))',
   requests: '.panel[data-tab=log] .sequence-bar',
   scenario: '[data-testid=editor]',

@@ -55,7 +55,7 @@ test('the built-in tracks keep their links', async ({ page }) => {
   }
 });
 
-// A released link to a later slide is renumbered; see `state::teaching::track::link`.
+// A released link to a later slide is renumbered; see `teaching::track::link`.
 const REPLACED = { workshop: { 'challenge 5: 1': 'lesson core-12-delay-levels: 9' } };
 
 // Each item with its number of slides, counted in the release's track and lesson files.

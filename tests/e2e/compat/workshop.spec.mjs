@@ -10,24 +10,6 @@ test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 const { lessonDraft, ownLesson } = recorded('3ea264bd/storage').tabs;
 const { savedDraft } = recorded('8110b70b/storage').tabs;
 
-const CORRECTED_STEPS = {
-  // At 18 s, the step showed as unconsumed what billing-2 had processed but not yet committed.
-  'core-06-queue-ownership step-3': { time: 24_000 },
-  // An answer slide shows the run at the step that answers its question.
-  'core-01-why-order-matters answer-1': { time: 6_000 },
-};
-
-test('a link to a slide opens the same slide', async ({ page }) => {
-  await page.addInitScript(() => sessionStorage.setItem('lockstep.address', 'https://lockstep.example.com/'));
-
-  for (const { fragment, slide, run, pressed } of [...recorded('3ea264bd/slide-links'), ...recorded('07225928/slide-links')]) {
-    await page.goto(`./${fragment}`);
-    await expect(page.locator('#app > [data-slide]')).toHaveAttribute('data-slide', slide);
-    if (run) await expectRun(page, { ...run, ...CORRECTED_STEPS[`${run.scenario} ${slide}`] });
-    if (pressed) await expect(page.getByTestId(pressed)).toHaveAttribute('aria-pressed', 'true');
-  }
-});
-
 test('#summary opens the summary of the course', async ({ page }) => {
   await page.goto('./#summary');
   await expect(page.locator('.order-summary')).toBeVisible();

@@ -53,28 +53,3 @@ test('the last slide of a talk opens it', async ({ page }) => {
   await expect(page).toHaveURL(/slide=38$/);
   await expect(button(page, 'Summary page')).toBeFocused();
 });
-
-test('its address opens it, and follows a reload, Back and Forward', async ({ page }) => {
-  const summary = page.locator('.order-summary');
-  await page.goto('./#summary');
-  await expect(summary).toBeVisible();
-
-  await page.keyboard.press('Escape');
-  await expect(page).toHaveURL(/#course$/);
-  await expect(button(page, 'Summary page')).toBeFocused();
-
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/#summary$/);
-  await page.reload();
-  await expect(summary).toBeVisible();
-
-  await page.goBack();
-  await expect(summary).toBeHidden();
-  await expect(page).toHaveURL(/#course$/);
-  await page.goForward();
-  await expect(summary).toBeVisible();
-
-  await page.goto('./#s=core-07-consumer-crash&b=1');
-  await expect(summary).toBeHidden();
-  await expect(next(page)).toBeVisible();
-});

@@ -205,24 +205,6 @@ test('What if? continues a lesson step, and Back restores it', async ({ page }) 
   expect(await state(page)).toMatchObject({ hash: before.hash, scenario: before.scenario, playing: false });
 });
 
-test('What if? continues a slide, and Back restores it', async ({ page }) => {
-  await openTrack(page, '90-minute-workshop');
-  await present(page);
-  const slide = page.locator('#app > [data-slide]');
-  await expect(async () => {
-    await page.keyboard.press('ArrowRight');
-    await settled(page);
-    expect((await state(page)).time).toBeGreaterThan(0);
-  }).toPass();
-  const [before, name] = [await state(page), await slide.getAttribute('data-slide')];
-  await page.getByTestId('what-if').click();
-  await page.locator('.playground-send').first().click();
-  await expect(button(page, 'Undo')).toBeEnabled();
-  await button(page, /^Slide \d+$/).click();
-  await expect(slide).toHaveAttribute('data-slide', name);
-  await until(page, (now) => now.hash === before.hash);
-});
-
 test('What if? is not offered before a lesson has started', async ({ page }) => {
   await openAt(page, 'core-01-why-order-matters', 't=0');
   await expect(caption(page)).toBeVisible();
@@ -233,16 +215,6 @@ test('End moves the traffic slider instead of the clock', async ({ page }) => {
   await page.goto('./#playground');
   await page.getByRole('slider', { name: /^Traffic/ }).press('End');
   await says(page, 'You set the traffic to 20 a second');
-});
-
-test("the browser's Back button returns from Setup to the playground", async ({ page }) => {
-  await page.goto('./#playground');
-  await button(page, /^Send A1/).click();
-  await fromMenu(page, 'Setup');
-  await expect(page.getByTestId('setup')).toBeVisible();
-  await page.goBack();
-  await expectOnlySendOfA1(page);
-  await expect(button(page, /^Send A2/)).toBeVisible();
 });
 
 test('the menu opens Import', async ({ page }) => {

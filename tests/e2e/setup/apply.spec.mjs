@@ -32,6 +32,18 @@ test('Apply and restart includes the edited rate', { tag: '@journey' }, async ({
   expect(await source(page)).not.toContain('2 a second');
 });
 
+test('a draft of the source keeps a change that the form makes meanwhile', async ({ page }) => {
+  await openText(page, SOURCE, 5_000);
+  await openSetup(page);
+  await page.getByTestId('show-source').click();
+  await page.getByTestId('editor').fill(`# Mine\n${SOURCE}`);
+  await openSetup(page);
+  await field(page, 'Queues').fill('16');
+  await button(page, 'Apply and restart').click();
+  await page.getByTestId('show-source').click();
+  await expect(page.getByTestId('editor')).toHaveValue(`# Mine\n${SOURCE.replace('4 queues', '16 queues')}`);
+});
+
 test('Change now applies the rate and a setting at once', async ({ page }) => {
   await openWithTraffic(page);
   await field(page, 'Queues').fill('16');

@@ -11,7 +11,8 @@ const card = (page) => page.locator('.diagram .details');
 const field = (page, label) => setup(page).getByLabel(label, { exact: true });
 const openSetup = (page) => fromMenu(page, 'Setup');
 const queues = (page, text) => page.locator('.twin > ul > li').filter({ hasText: text });
-const source = (page) => page.evaluate(() => decodeURIComponent(/x=([^&]*)/.exec(location.hash)?.[1] ?? ''));
+/** The history entry has the comments, which the address bar leaves out. */
+const source = (page) => page.evaluate(() => decodeURIComponent(/x=([^&]*)/.exec(history.state?.includes('x=') ? history.state : location.hash)?.[1] ?? ''));
 
 const SMALL = `topic orders FIFO 2 queues # stays
 group billing reads orders orderly
@@ -210,7 +211,7 @@ test.describe('on a wide screen', () => {
     await expect(page.locator('.scenario-title')).toHaveText('Hot message group');
     await expect(page.getByTestId('draft-kept')).toBeVisible();
     await page.getByTestId('show-source').click();
-    await expect(page.getByTestId('editor')).toHaveValue(`${SMALL}# unfinished`);
+    await expect(page.getByTestId('editor')).toHaveValue(`${SMALL.replace('2 queues', '3 queues')}# unfinished\n`);
   });
 
   test('a lesson keeps running until the lock of a killed consumer is taken over', async ({ page }) => {

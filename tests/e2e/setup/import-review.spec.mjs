@@ -81,6 +81,15 @@ test('a dropped folder that cannot be listed points to the button', async ({ pag
   await expect(dialog.getByRole('alert')).toContainText(/could not read.*Add a folder/);
 });
 
+test('two files with one name are both reviewed', async ({ page }) => {
+  const dialog = await openDialog(page);
+  for (const text of [LISTENER, 'class Shelf {}', LISTENER]) {
+    await dialog.getByTestId('import-files').setInputFiles({ name: 'Shelf.java', mimeType: 'text/plain', buffer: Buffer.from(text) });
+    await expect(dialog.locator('.import-review h3')).toContainText('The ordering is not safe');
+  }
+  await expect(dialog.getByRole('button', { name: /Shelf\.java/ })).toHaveText(['Shelf.java', 'Shelf.java (2)']);
+});
+
 test('an oversized file and an archive are reported', async ({ page }, info) => {
   const dialog = await openDialog(page);
   const root = project(info);

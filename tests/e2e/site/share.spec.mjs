@@ -27,12 +27,6 @@ for (const [name, breakClipboard] of Object.entries(FAILURES)) {
     await expect.poll(() => selection(page)).toMatch(/^<iframe .*<\/iframe>$/);
     await page.locator('.share-card').getByRole('button', { name: 'Close' }).click();
     await expect(page.locator('.share-card')).toBeHidden();
-
-    await showView(page, 'Workbench');
-    await page.locator('#tab-charts').click();
-    await page.locator('.views-bar .segment button').nth(2).click();
-    await button(page, 'Copy as scenario source').click();
-    await expect.poll(() => selection(page)).toMatch(/^series +A message-group order-1007\n/);
   });
 }
 

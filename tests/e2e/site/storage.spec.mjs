@@ -108,7 +108,7 @@ test.describe('tracks', () => {
     });
   }
 
-  test('retyping a note changes neither its translation nor the next note', async ({ page }) => {
+  test('retyping a note removes its translation, and leaves the next note alone', async ({ page }) => {
     const notes = 'note 1 One\nzh 一\nnote 1 Two\nnote 1 Three\n';
     const dialog = await openStoredTrack(page, TRACK + notes);
     await openNotes(dialog);
@@ -116,7 +116,7 @@ test.describe('tracks', () => {
       await dialog.getByLabel('Step 1').nth(index).clear();
       await page.keyboard.type(text);
     }
-    expect(await stored(page, 'lockstep.track.0')).toBe(`${TRACK}note 1 First\nzh 一\nnote 1 Second\nnote 1 Third\n`);
+    expect(await stored(page, 'lockstep.track.0')).toBe(`${TRACK}note 1 First\nnote 1 Second\nnote 1 Third\n`);
   });
 
   test('a stored track that does not parse is listed with its error, and can be saved and deleted', async ({ page }) => {
@@ -259,7 +259,7 @@ test.describe('bookmarks', () => {
   test('those of a custom scenario survive an edit and a reload', { tag: '@slow' }, async ({ page }) => {
     await openText(page, OWN_LESSON, 1_000);
     await page.keyboard.press('m');
-    await (await openEditor(page)).fill(`${OWN_LESSON}# edited\n`);
+    await (await openEditor(page)).fill(`${OWN_LESSON}about edited\n`);
     await page.getByTestId('run').click();
     await expect(page).toHaveURL(/edited/);
     await page.reload();

@@ -152,7 +152,7 @@ test('a deleted step can be restored, a time has one step, and a built-in lesson
   await expect(page.locator('.lesson-button')).toHaveCount(0);
 });
 
-test('a retitled lesson joins its original in a track, and Undo opens the original', async ({ page }) => {
+test('a copy of a lesson joins its original in a track, and Undo opens the original', async ({ page }) => {
   await openText(page, OWN_LESSON, 3_000);
   const form = await openForm(page, 'Edit lesson');
   await form.getByLabel('Lesson title').fill('First');
@@ -162,6 +162,7 @@ test('a retitled lesson joins its original in a track, and Undo opens the origin
 
   await openForm(page, 'Edit lesson');
   await form.getByLabel('Lesson title').fill('Second');
+  await form.getByLabel('Save as a copy').check();
   await button(form, 'Add to track').click();
   await button(form, 'First').click();
   await expect(page.locator('.track-details')).toContainText('Second');

@@ -23,7 +23,7 @@ async function editWorkshop(page) {
 /** Presents the edited track, and returns the fragment in the QR code of its second slide. */
 async function scanSlide(page, dialog) {
   await button(dialog, 'Finish editing').click();
-  await expect(dialog).toContainText('include your speaker notes');
+  await expect(dialog).toContainText('include your notes and comments');
   await present(page);
   await jump(page, /Open the workshop/);
   await expect(page.locator('.qr-code')).toBeVisible();

@@ -31,8 +31,8 @@ test('a teacher picks, reorders and annotates lessons, and shares the track as a
   expect(file.name).toBe('team-培训.track');
   const source = OWN_LESSON.replace(/^(?=.)/gm, '| ');
   expect(String(file.bytes)).toBe(`track 1\ntitle Team 培训\n\nscenario\n${source}\nbreak 15\n\nlesson ${LESSON}\nnote 2 Mention the rebalance.\n`);
-  await button(dialog, 'Copy link').click();
-  const link = await dialog.getByLabel('Link to this track').inputValue();
+  await button(dialog, 'Copy with speaker notes').click();
+  const link = await dialog.getByLabel('Link with speaker notes').inputValue();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
 
   await page.reload();
@@ -80,7 +80,7 @@ test('a teacher adds a text slide and chooses the ending of a lesson', { tag: '@
   const slide = `slide ${MARKUP}\ntext One\ntext 第二\naddress https://example.com/"<b>\nnote Welcome.\n`;
   expect(String((await download(page, 'Save as file')).bytes)).toBe(`track 2\n\n${slide}\nlesson ${LESSON}\nending fix\nnote fix Watch.\n`);
   await present(page);
-  await expect(page.locator('.present-card :is(h1, li, p)')).toHaveText([MARKUP, 'One', '第二', 'https://example.com/"<b>']);
+  await expect(page.locator('.present-card :is(h1, li, p)')).toHaveText([MARKUP, 'One', '第二', 'https://example.com/"<b>#track=1a38~5.1']);
   await expect(page.locator('#x, img')).toHaveCount(0);
 });
 

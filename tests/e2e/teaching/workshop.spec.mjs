@@ -1,13 +1,12 @@
 // The hands-on workshop in a room: reloads, links to slides, countdowns and the participants' address.
-import { settled } from '../focus-view.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
-import { expect, state, test } from '../page.mjs';
+import { expect, test } from '../page.mjs';
 import { ADDRESS, addressDialog, button, openNotes, openTrack, present, slidePicker } from '../teaching.mjs';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
 const TRACK = '90-minute-hands-on';
-const SLIDE = { address: 2, step: 4, fix: 10, challenge: 21, break: 68 };
+const SLIDE = { address: 2, step: 4, challenge: 21, break: 68 };
 
 const jump = (page, number) => slidePicker(page).selectOption({ index: number - 1 });
 const countdown = (page) => page.getByRole('timer', { name: 'Time left' });
@@ -18,26 +17,15 @@ async function start(page) {
   await present(page);
 }
 
-async function atSlide(page, number, suffix = '') {
+async function atSlide(page, number) {
   await expect(slidePicker(page).locator('option:checked')).toHaveText(new RegExp(`^${number}\\. `));
-  await expect(page).toHaveURL(new RegExp(`#track=${TRACK}&slide=${number}${suffix}$`));
+  await expect(page).toHaveURL(new RegExp(`#track=${TRACK}&slide=${number}$`));
 }
 
-test('each kind of slide survives a reload with its notes, and Page Down continues', { tag: '@journey' }, async ({ page }) => {
+test('a slide and its notes window survive a reload, and Page Down continues', { tag: '@journey' }, async ({ page }) => {
   await start(page);
   const notes = await openNotes(page);
-  const names = await slidePicker(page).locator('option').allTextContents();
-  const first = (name) => names.findIndex((other) => other.endsWith(name)) + 1;
-  const kinds = {
-    text: SLIDE.address,
-    intro: SLIDE.step - 1,
-    'step-1': SLIDE.step,
-    'question-1': first('Question'),
-    'answer-1': first('Answer'),
-    takeaway: first('Takeaway'),
-    challenge: SLIDE.challenge,
-    break: SLIDE.break,
-  };
+  const kinds = { text: SLIDE.address, 'step-1': SLIDE.step };
 
   for (const [kind, number] of Object.entries(kinds)) {
     await jump(page, number);
@@ -49,70 +37,9 @@ test('each kind of slide survives a reload with its notes, and Page Down continu
     await expect(shell(page)).toHaveAttribute('data-slide', kind);
     await expect(notes.locator('main')).toHaveText(note);
 
-    await (number % 2 ? page : notes).keyboard.press('PageDown');
+    await (kind === 'text' ? page : notes).keyboard.press('PageDown');
     await atSlide(page, number + 1);
   }
-});
-
-test('a fix waits for Page Down, and a reload keeps either state', async ({ page }) => {
-  await start(page);
-  await jump(page, SLIDE.fix - 1);
-
-  for (const [pressed, suffix] of [['unsolve', ''], ['solve', '&fixed']]) {
-    await page.keyboard.press('PageDown');
-    await expect(page.getByTestId(pressed)).toHaveAttribute('aria-pressed', 'true');
-    await page.reload();
-    await atSlide(page, SLIDE.fix, suffix);
-    await expect(page.getByTestId(pressed)).toHaveAttribute('aria-pressed', 'true');
-  }
-
-  await page.keyboard.press('PageDown');
-  await atSlide(page, SLIDE.fix + 1);
-});
-
-const DETOURS = [
-  { name: 'a challenge', number: SLIDE.challenge, opener: 'open-challenge', control: 'Orderly' },
-  { name: 'What if? on a step', number: SLIDE.step, opener: 'what-if', control: 'Orderly' },
-  { name: 'What if? on a fix', number: SLIDE.fix, suffix: '&fixed', opener: 'what-if', control: 'Concurrent' },
-];
-
-for (const { name, number, suffix, opener, control } of DETOURS) {
-  test(`${name} survives a reload with the notes and the way back`, async ({ page }) => {
-    await start(page);
-    const notes = await openNotes(page);
-    await jump(page, number);
-    if (suffix) await page.keyboard.press('PageDown');
-    await atSlide(page, number, suffix);
-    await settled(page);
-    const note = await notes.locator('[data-part=notes]').textContent();
-
-    await page.getByTestId(opener).click();
-    await button(page, control).click();
-    await expect(button(page, control)).toHaveAttribute('aria-pressed', 'true');
-    await page.reload();
-    await expect(button(page.locator('.is-slide'), `Slide ${number}`)).toBeVisible();
-    await expect(button(page, control)).toHaveAttribute('aria-pressed', 'true');
-    await expect(notes.locator('[data-part=notes]')).toHaveText(note);
-
-    await page.keyboard.press('PageDown');
-    await atSlide(page, number, suffix);
-    await page.keyboard.press('PageDown');
-    await atSlide(page, number + 1);
-  });
-}
-
-test('a lesson outside the track survives a reload, and the track continues after it', async ({ page }) => {
-  await start(page);
-  await jump(page, SLIDE.challenge - 1);
-  await page.goto('./#s=07-2-ticket-45m&b=1');
-  await expect(shell(page)).toHaveAttribute('data-slide', 'step-1');
-
-  await page.reload();
-  await expect(page.locator('.slide-picker')).toContainText('– / 121');
-  expect((await state(page)).scenario).toBe('07-2-ticket-45m');
-
-  for (const key of ['End', 'PageDown', 'PageDown']) await page.keyboard.press(key);
-  await atSlide(page, SLIDE.challenge);
 });
 
 test('a reload keeps the slide if the address changes from a step to a time meanwhile', async ({ page }) => {

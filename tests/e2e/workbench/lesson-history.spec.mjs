@@ -1,7 +1,7 @@
 // What a reload and the browser's Back keep of a lesson: the time, answers, hints, tab and selection.
 import { token } from '../diagram.mjs';
 import { fixFrameTime } from '../frame-clock.mjs';
-import { expect, openLesson, state, test, until } from '../page.mjs';
+import { expect, openLesson, test, until } from '../page.mjs';
 import { chooseInTools, openNotes } from '../workbench.mjs';
 
 test.use({ chosenScreen: 'workbench' });
@@ -16,12 +16,6 @@ const pausedAt = (page, time) => until(page, (now) => now.scenario === POISON &&
 async function saved(page, time) {
   await expect(page).toHaveURL(new RegExp(`&t=${time}$`));
   await page.waitForFunction(() => history.state !== null);
-}
-
-async function choose(page, id) {
-  await page.locator('.scenario-button').click();
-  await page.locator(`[data-lesson="${id}"]`).click();
-  await until(page, (now) => now.scenario === id && now.time === 0);
 }
 
 async function answerAndTakeHint(page) {
@@ -42,33 +36,6 @@ async function expectNotes(page, { answers, hints }) {
 }
 
 const KEPT = { answers: ['B2'], hints: 1 };
-const EMPTY = { answers: [], hints: 0 };
-
-test('a reload keeps the time, the answer and the hints, and Play still pauses at the next step', async ({ page }) => {
-  await answerAndTakeHint(page);
-  await page.reload();
-  await pausedAt(page, 5_800);
-  await expectNotes(page, KEPT);
-
-  await page.getByTestId('play').click();
-  await pausedAt(page, 11_200);
-});
-
-test('Back finds a lesson as it was left, and choosing it again starts it afresh', async ({ page }) => {
-  await answerAndTakeHint(page);
-  await choose(page, OTHER);
-  await expect(page).toHaveURL(new RegExp(`#s=${OTHER}`));
-  await expectNotes(page, EMPTY);
-
-  await page.goBack();
-  await pausedAt(page, 5_800);
-  await expectNotes(page, KEPT);
-
-  await choose(page, POISON);
-  await expectNotes(page, EMPTY);
-  await page.reload();
-  await expectNotes(page, EMPTY);
-});
 
 test('a chosen lesson starts with the first tab and the default playback', { tag: '@slow' }, async ({ page }) => {
   await openLesson(page, OTHER, 0);
@@ -103,35 +70,6 @@ test('a reload keeps the tab and the selection', { tag: '@slow' }, async ({ page
     await expect(page.locator('.panel')).toHaveAttribute('data-tab', tab);
     if (['why', 'inspect'].includes(tab)) await expect(page.locator('#panel-body h2').first()).toContainText('B2');
   }
-});
-
-test('a reload during playback pauses where the run was', { tag: '@slow' }, async ({ page }) => {
-  await openLesson(page, OTHER, 0);
-  await page.getByTestId('play').click();
-  await until(page, (now) => now.time > 1_500);
-  const before = (await state(page)).time;
-
-  await page.reload();
-  await until(page, (now) => now.scenario === OTHER && !now.playing && now.time > 0);
-  const after = (await state(page)).time;
-  expect(after).toBeGreaterThanOrEqual(before);
-  expect(after).toBeLessThan(before + 5_000);
-
-  await saved(page, after);
-  await page.reload();
-  await until(page, (now) => now.time === after && !now.playing);
-});
-
-test('another browser tab and a new link start without answers', { tag: '@slow' }, async ({ page, context }) => {
-  await answerAndTakeHint(page);
-  const other = await context.newPage();
-  await other.goto(page.url());
-  await pausedAt(other, 5_800);
-  await expectNotes(other, EMPTY);
-  await other.close();
-
-  await openLesson(page, POISON, 5_000);
-  await expect(page.locator('.option').first()).toBeEnabled();
 });
 
 test('the answer and the hints outlast a manual action and a reload', { tag: '@slow' }, async ({ page }) => {

@@ -52,7 +52,7 @@ test('the notes have the hints, the sources and the fixed version', { tag: '@jou
     await until(page, (now) => now.scenario === id);
     await openNotes(page);
   }
-  await expect(notes.locator('.hint-button')).toHaveText('Hint 1 of 3');
+  await expect(notes.locator('.hints li')).toHaveCount(3);
 });
 
 test('the editor opens at the line that the last hint names', async ({ page }) => {

@@ -5,6 +5,8 @@ import { expect, openLesson, openText, test, until } from '../page.mjs';
 
 test.use({ chosenScreen: 'workbench', viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
+const STEPS = 'topic t 2 queues\nproducer p1\nat 1s p1 sends A1\nbeat 2s Sent.\nbeat 3s The lag.\nshow charts\nbeat 4s The end.\n';
+
 const expectTab = (page, tab) => expect(page.locator('.panel')).toHaveAttribute('data-tab', tab);
 
 async function openStep(page, id, step) {
@@ -31,10 +33,11 @@ for (const [id, width, height] of [['01-1-orders-on-four-queues', 390, 844], ['0
 
 test('a step opens its view without resizing the stage, and the next one closes it', async ({ page }) => {
   const size = () => page.locator('.diagram-scroll').evaluate((stage) => [stage.clientWidth, stage.clientHeight]);
-  await openStep(page, '03-1-demo-concurrent', 3);
-  await expectTab(page, 'order');
+  await openText(page, STEPS, 2_000);
+  await next(page, 3_000);
+  await expectTab(page, 'charts');
   const before = await size();
-  await next(page, 35_000);
+  await next(page, 4_000);
   await expectTab(page, 'why');
   await expect.poll(size).toEqual(before);
 });
@@ -78,9 +81,10 @@ test('without a declaration, the topic that the caption names is scrolled into v
 
 test('a tablet opens the drawer for the view and closes it again', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
-  await openStep(page, '03-1-demo-concurrent', 3);
+  await openText(page, STEPS, 2_000);
+  await next(page, 3_000);
   await expect(page.locator('.workbench')).toHaveClass(/panel-open/);
-  await next(page, 35_000);
+  await next(page, 4_000);
   await expect(page.locator('.workbench')).not.toHaveClass(/panel-open/);
 });
 

@@ -1,4 +1,4 @@
-// Replaces the module in trunk's output with a first module and chunks; see src/page/app/chunk.rs. The
+// Replaces the module in trunk's output with a first module and chunks; see src/page/web/root/chunk.rs. The
 // splitter has to run before wasm-bindgen, where trunk has no hook, so that step is repeated here.
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';

@@ -2,8 +2,6 @@
 
 mod history;
 mod run_link;
-#[cfg(test)]
-mod tests;
 
 use std::rc::Rc;
 

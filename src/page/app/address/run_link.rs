@@ -69,6 +69,8 @@ pub(crate) struct LinkedView {
     pub selection: Option<Subject>,
     /// The index of the consumer group.
     pub group: Option<usize>,
+    /// Whether the second run is the newer version, which stays when the comparison ends.
+    pub is_second_newer: bool,
 }
 
 /// A tab of the panel, or a view of a tab that has a name of its own.
@@ -188,6 +190,7 @@ impl LinkedView {
         match name {
             "view" if value == PLAYGROUND => self.is_playground = true,
             "view" => self.view = self.view.max(View::of_name(value)),
+            "newer" => self.is_second_newer = value == "2",
             "inside" => self.inside = text(value),
             "tab" => self.tab = LinkedTab::of_name(value),
             "select" => self.selection = subject_name::parse(value, '.'),
@@ -204,6 +207,7 @@ impl LinkedView {
             self.tab.map(|tab| format!("&tab={}", tab.name())),
             self.selection.map(|one| format!("&select={}", subject_name::print(one, '.'))),
             self.group.map(|index| format!("&group={}", index + 1)),
+            self.is_second_newer.then(|| "&newer=2".to_owned()),
         ];
         parameters.into_iter().flatten().collect()
     }

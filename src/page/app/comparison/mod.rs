@@ -155,12 +155,22 @@ impl ComparisonState {
         subject.and_then(|subject| self.compared.read().counterpart(side, subject))
     }
 
-    /// Returns the differences between the runs after the given events (cached).
-    pub(crate) fn found(&mut self, events: [u32; 2]) -> Rc<Differences> {
+    /// Returns the differences between the runs at present (cached).
+    pub(crate) fn found(&mut self, play: &Player) -> Rc<Differences> {
+        let events = Side::BOTH.map(|side| play.handle(side).read().session.event());
         match &self.found {
             Some((at, found)) if *at == events => Rc::clone(found),
             _ => {
-                let found = Rc::new(self.compared.read().differences(events));
+                let compared = self.compared.read();
+                let [first, second] = Side::BOTH.map(|side| {
+                    let sent = play.handle(side).read().session.world().shared.messages.len();
+                    compared.world(side).shared.messages.len().saturating_sub(sent)
+                });
+
+                // A message that neither run has sent yet has no status.
+                let mut found = compared.differences(events);
+                found.same = found.same.saturating_sub(first.min(second));
+                let found = Rc::new(found);
                 self.found = Some((events, Rc::clone(&found)));
                 found
             }

@@ -95,7 +95,7 @@ impl App {
                     return;
                 };
                 let text = self.play.text();
-                if !self.run("", &before, Some(Start::Instant(now))) {
+                if !self.run_version(&before, Some(Start::Instant(now))) {
                     return;
                 }
                 ComparisonState::open(&mut self.play, Against::Text(Rc::clone(&text)), &text)
@@ -112,7 +112,7 @@ impl App {
         let at = Start::Instant(self.play.now());
         self.play.take_away();
         if let Some(text) = newer {
-            self.run("", &text, Some(at));
+            self.run_version(&text, Some(at));
         }
         self.update_url(Entry::Same, Some(self.play.now()));
     }
@@ -130,6 +130,12 @@ impl App {
                 let link = self.link(Some(self.play.now()));
                 if self.address.run().is_none_or(|named| named.with != link.with) {
                     self.write_link(Entry::Same, link);
+                } else {
+                    let linked = self.linked_view();
+                    self.play.set_playground(linked.is_playground);
+                    if linked.is_second_newer {
+                        self.comparison = self.comparison.take().map(ComparisonState::newer);
+                    }
                 }
             }
             Err(notice) => self.state.notice = Some(notice),

@@ -25,6 +25,8 @@ pub(crate) enum Request {
     Show(View),
     /// Plays to the next stop, or opens the next lesson after the last.
     Next,
+    /// The second click of a double click on Next.
+    NextAgain,
     Back,
     /// Plays the way to the current stop again.
     Replay,
@@ -105,8 +107,8 @@ pub(crate) struct FocusView {
     pub has_task: bool,
     /// Whether a lesson or an item of a track follows the last stop.
     pub has_sequel: bool,
-    /// The source of the lesson before any change, if it is known.
-    pub original: Option<Rc<str>>,
+    /// The source of the lesson before any change.
+    pub original: Rc<str>,
     pub exercise: Rc<ExerciseState>,
     pub opened: Opened,
     pub card: Option<Card>,

@@ -23,7 +23,7 @@ impl App {
 
     pub(in crate::app) fn choose(&mut self, choice: Choice) {
         let scenario = Rc::clone(self.play.scenario());
-        if let Some(source) = self.exercise().and_then(|own| own.choose(&scenario, choice)) {
+        if let Some(source) = self.exercise().choose(&scenario, choice) {
             self.play_attempt(&source);
         }
     }
@@ -33,13 +33,13 @@ impl App {
     pub(in crate::app) fn slide(&mut self, seconds: u32) {
         let scenario = Rc::clone(self.play.scenario());
         let choice = Choice::Slider(seconds);
-        let Some(source) = self.exercise().and_then(|own| own.choose(&scenario, choice)) else {
+        let Some(source) = self.exercise().choose(&scenario, choice) else {
             return;
         };
 
         if !self.focus.verdict.is_slid() {
             self.rerun(&source);
-        } else if self.run("", &source, Some(Start::Instant(0))) {
+        } else if self.run_version(&source, Some(Start::Instant(0))) {
             self.update_url(Entry::Same, None);
         }
         self.play.jump_to(scenario.program.steps.last().map_or(0, |step| step.at_ms));
@@ -48,7 +48,7 @@ impl App {
 
     /// Plays the variation that breaks a lucky choice.
     pub(in crate::app) fn vary(&mut self) {
-        let Some(source) = self.exercise().and_then(Exercise::vary) else { return };
+        let Some(source) = self.exercise().vary() else { return };
 
         self.play_attempt(&source);
         if !self.screen.is_presenting() {
@@ -69,12 +69,12 @@ impl App {
     }
 
     /// Returns the exercise of the open lesson.
-    fn exercise(&mut self) -> Option<&mut Exercise> {
-        let original = self.original()?;
+    fn exercise(&mut self) -> &mut Exercise {
+        let original = self.original();
         let exercise = &mut self.focus.exercise;
 
         exercise.take_if(|known| *known.original() != original);
-        Some(exercise.get_or_insert_with(|| Box::new(Exercise::new(original))))
+        exercise.get_or_insert_with(|| Box::new(Exercise::new(original)))
     }
 
     /// Judges the open run. Returns whether to render.
@@ -84,7 +84,8 @@ impl App {
             && !self.is_challenge();
 
         let mut state = Some(ExerciseState::default());
-        if has_exercise && self.exercise().is_some() {
+        if has_exercise {
+            self.exercise();
             let has_left = !self.current_stop().is_closing();
             if let Some(exercise) = &mut self.focus.exercise {
                 if has_left && !exercise.has_made(self.play.scenario()) {

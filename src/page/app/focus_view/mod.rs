@@ -57,6 +57,8 @@ impl App {
             Request::PlayScene(scene) => self.show_scene(scene, Player::play_scene),
             Request::EndTour => self.play.end_tour(),
             Request::HoldTour(is_held) => self.play.hold_tour(is_held),
+            Request::NextAgain if self.waits_for_learner() => {}
+            Request::NextAgain => self.handle_focus(Request::Next),
             Request::Next if self.offers_variation() => self.handle_focus(Request::Vary),
             Request::Next if is_presenting => {
                 self.send_to_chunk(Input::Teaching(teaching::Request::Next));

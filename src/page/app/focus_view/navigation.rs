@@ -119,6 +119,16 @@ impl App {
         has_room && is_last && matches!(stop, Stop::Step(_)) && self.comparison.is_none()
     }
 
+    /// Whether Next would leave a question, an exercise or a takeaway.
+    pub(super) fn waits_for_learner(&self) -> bool {
+        let waits = match self.current_stop() {
+            Stop::Question(ask) => self.play.answers().answer(ask).is_none(),
+            Stop::Exercise | Stop::Takeaway => true,
+            stop @ (Stop::Intro | Stop::Step(_) | Stop::Outcome) => self.has_task(stop),
+        };
+        waits && self.play.destination_ms().is_none()
+    }
+
     pub(super) fn next_stop(&mut self) {
         if self.finish_passage() {
             return;
@@ -221,8 +231,7 @@ impl App {
     /// Returns to the exercise or the takeaway after a reload. The address holds only a time, which
     /// they share with the last step.
     pub(in crate::app) fn restore_closing_stop(&mut self) {
-        let id = self.play.scenario().lesson_id();
-        let point = ResumePoint::load().filter(|point| Some(point.place.lesson.id) == id);
+        let point = self.play.scenario().lesson_id().and_then(ResumePoint::of);
         let is_there = |stop: &Stop| {
             self.play.scenario().changed.is_some()
                 || self.stops().contains(&(*stop, self.play.now()))
@@ -280,14 +289,15 @@ impl App {
 
     /// Returns the source of the lesson before any change. A user's own lesson is not in the
     /// catalogue, so only its exercise knows that.
-    pub(super) fn original(&self) -> Option<Rc<str>> {
+    pub(super) fn original(&self) -> Rc<str> {
         let original = self.open_attempt().map(|exercise| Rc::clone(exercise.original()));
-        original.or_else(|| self.play.scenario().lesson_text())
+        original.unwrap_or_else(|| self.play.scenario().lesson_text())
     }
 
     /// Reopens the unchanged lesson, if it has been changed.
     pub(in crate::app) fn restore_lesson(&mut self) {
-        if let Some(text) = self.original().filter(|text| *text != self.play.text()) {
+        let text = self.original();
+        if text != self.play.text() {
             self.rerun(&text);
         }
     }
@@ -296,7 +306,7 @@ impl App {
     pub(in crate::app) fn rerun(&mut self, source: &str) {
         self.save_position();
         let replaced = self.play.version();
-        if self.run("", source, Some(Start::Instant(0))) {
+        if self.run_version(source, Some(Start::Instant(0))) {
             self.play.record(replaced);
             self.update_url(Entry::New, None);
         }

@@ -68,10 +68,8 @@ impl App {
     pub(in crate::app) fn open_experiment(&mut self) {
         let scenario = Rc::clone(self.play.scenario());
         let (program, origin) = (&scenario.program, self.origin());
-        let (Some(lesson), Some(step)) = (scenario.lesson_text(), program.steps.last()) else {
-            return;
-        };
-        self.open_in_playground(&lesson, step.at_ms, Some(origin), Entry::New);
+        let Some(step) = program.steps.last() else { return };
+        self.open_in_playground(&scenario.lesson_text(), step.at_ms, Some(origin), Entry::New);
         let task =
             program.framing.twists.first().map(|twist| Task::Experiment(twist.clone().into()));
         self.control(|controller, _| controller.task = task);
@@ -87,6 +85,7 @@ impl App {
     ) {
         self.save_position();
         if self.run("", script, Some(Start::Instant(at_ms))) {
+            self.begin_document();
             self.close_playground();
             self.play.set_playground(true);
             self.set_screen(View::Diagram);
@@ -169,6 +168,7 @@ impl App {
             }
         }
         if !self.play.is_playground() {
+            self.begin_document();
             self.save_position();
             self.play.pause();
             self.play.set_playground(true);
@@ -191,7 +191,7 @@ impl App {
             return NEW_SHOP.into();
         }
         let is_linked_edit = scenario.changed.is_some() && self.play.is_playground();
-        scenario.lesson_text().filter(|_| is_linked_edit).unwrap_or(text)
+        if is_linked_edit { scenario.lesson_text() } else { text }
     }
 
     /// Returns the position from which the playground was opened, while that is shown.
@@ -238,7 +238,7 @@ impl App {
     /// Opens the lesson that a linked playground continues, where the learner last left it.
     fn resume_lesson(&mut self) {
         let Some(id) = self.play.scenario().lesson_id().map(Rc::<str>::from) else { return };
-        match ResumePoint::load().filter(|point| *point.place.lesson.id == *id) {
+        match ResumePoint::of(&id) {
             Some(point) => {
                 // The playground's address would open the lesson in the playground again.
                 self.write_address(Entry::New, &Address::of_lesson(&id));

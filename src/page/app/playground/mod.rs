@@ -79,6 +79,7 @@ impl App {
             }
             Request::Ask(question) => {
                 self.control(|controller, player| controller.ask(player, question));
+                self.begin_document();
             }
             Request::ContinueLastRun => self.continue_last_run(),
             Request::DismissNotice => playground.controller.dismiss_notice(),
@@ -91,7 +92,10 @@ impl App {
             }
             Request::SkipWait => self.control(Controller::skip_wait),
             Request::ShowWhy(is_shown) => self.show_why(is_shown),
-            Request::Reset => self.control(Controller::reset),
+            Request::Reset => {
+                self.control(Controller::reset);
+                self.begin_document();
+            }
             Request::Leave => self.leave_playground(),
         }
     }

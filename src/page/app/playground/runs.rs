@@ -53,6 +53,7 @@ impl App {
     }
 
     fn resume_saved(&mut self, saved: SavedRun) {
+        saved.document.into_iter().for_each(|id| self.set_document(id));
         self.begin_playground(saved.start.clone(), saved.origin.clone());
         self.control(|controller, player| controller.restore(player, saved));
     }
@@ -72,6 +73,7 @@ impl App {
         let controller = &playground.controller;
         let is_last_run =
             controller.is_own_work(&self.play) && self.play.is_playground() && !is_challenge;
-        controller.saved_run(&self.play, playground.origin.clone()).save(is_last_run);
+        let saved = controller.saved_run(&self.play, playground.origin.clone());
+        SavedRun { document: Some(self.state.document.id), ..saved }.save(is_last_run);
     }
 }

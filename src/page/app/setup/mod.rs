@@ -10,18 +10,16 @@ use crate::app::msg::{Msg, Tab};
 use crate::app::msg::{OpenMsg, PanelMsg, RunMsg};
 use crate::app::setup::context::{Request, Setup};
 use crate::base::history::Version;
-use crate::base::storage::title_of;
 use crate::i18n::Locale;
 use crate::i18n::panel::new_scenario;
 use crate::lesson::scenario::Scenario;
-use crate::playground::recent;
 
 #[derive(Default)]
 pub(super) struct SetupState {
     pub(super) shows_setup: bool,
     pub(super) shows_requests: bool,
     /// The source that was last added to the recent scenarios from here.
-    recorded: Option<Rc<str>>,
+    pub(super) recorded: Option<Rc<str>>,
     /// The last scenario that a request or an undo opened.
     pub(super) opened: Option<Rc<Scenario>>,
 }
@@ -95,9 +93,10 @@ impl App {
                 self.run_edited(new);
                 self.setup.opened = Some(Rc::clone(self.play.scenario()));
                 // A preset is not a version of the scenario that it replaces.
-                let is_version =
-                    matches!(request, Request::Restart(_)) && title_of(new) == title_of(&text);
-                self.add_to_recent(is_version.then_some(&text));
+                if matches!(request, Request::Open(_)) {
+                    self.begin_document();
+                }
+                self.add_to_recent(Some(&text));
                 self.play.record(Version { text, at_ms: Some(now_ms) });
             }
             Request::Retitle(title) => {
@@ -114,18 +113,5 @@ impl App {
             Request::Redo => self.play.redo_change(),
         }
         self.apply_effects();
-    }
-
-    /// Adds the user's own scenario to the recent ones, in place of its `earlier` version if that was
-    /// added in the same way.
-    pub(super) fn add_to_recent(&mut self, earlier: Option<&Rc<str>>) {
-        let text = self.play.text();
-        let is_lesson = self.play.scenario().lesson_id().is_some() && !self.play.is_playground();
-        if is_lesson || earlier == Some(&text) {
-            return;
-        }
-        let recorded = self.setup.recorded.replace(Rc::clone(&text));
-        let earlier = recorded.filter(|recorded| Some(recorded) == earlier);
-        recent::record_version(earlier.as_deref(), &text, (self.host.date)() as u64);
     }
 }

@@ -49,10 +49,10 @@ pub(crate) enum Request {
     Load(Track, Purpose),
     /// The result of [`Self::Load`]: the course, or the title of a lesson that failed to load.
     Loaded(Result<Rc<Course>, String>, Purpose),
-    /// Opens the source that the lesson form has made, in place of its earlier version.
+    /// Opens the source that the lesson form has made, in place of one of its earlier versions.
     OpenLesson {
         source: Rc<str>,
-        earlier: Rc<str>,
+        earlier: Vec<Rc<str>>,
         purpose: LessonUse,
     },
     OpenChallenge(Rc<Challenge>),
@@ -79,6 +79,8 @@ pub(crate) enum Purpose {
 pub(crate) enum Dialog {
     /// The tracks, optionally with one from a link or the error in that link.
     Tracks(Option<Result<Track, String>>),
+    /// The tracks, with this one selected.
+    Track(Track),
     /// A participant's list, or the error in its address; `None` while it is being downloaded.
     List(Option<Result<Track, String>>),
     Results,
@@ -100,8 +102,8 @@ pub(crate) enum LessonUse {
 /// When the dialog for the participants' address is shown.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum AddressPrompt {
-    /// Unless this track or the page has an address, or the presenter has answered.
-    IfLacking(Rc<Course>),
+    /// Unless other devices can open the page, or the presenter has answered.
+    IfLacking,
     Always,
 }
 

@@ -20,7 +20,6 @@ impl App {
     pub(super) fn close_handout(&mut self) {
         self.effects.push(Effect::Apply(self.settings));
         let shared = &mut self.teaching.shared;
-        let track = shared.handout.take().map(|course| Ok(course.track.clone()));
-        shared.dialog = Some(Dialog::Tracks(track));
+        shared.dialog = shared.handout.take().map(|course| Dialog::Track(course.track.clone()));
     }
 }

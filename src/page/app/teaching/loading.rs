@@ -13,11 +13,14 @@ use crate::lesson::scenario::Scenario;
 use crate::teaching::course::Course;
 use crate::teaching::joined::JoinedTrack;
 use crate::teaching::stopwatch::Stopwatch;
+use crate::teaching::store;
 use crate::teaching::track::link::{self, LinkedSlide};
 use crate::teaching::track::{Content, Track};
 
 /// Session storage key of the current track: its item, the timer and the track file, by line.
 const COURSE: &str = "lockstep.course";
+/// Session storage key of the key under which that track is stored.
+const COURSE_KEY: &str = "lockstep.course-key";
 
 /// A track whose lessons are being downloaded.
 pub(super) struct Loading {
@@ -29,6 +32,15 @@ pub(super) struct Loading {
 }
 
 impl TeachingState {
+    /// Returns the stored version of the current track if it differs, and where an item is in that.
+    fn edited_track(&self, track: &Track, index: usize) -> Option<(Track, usize)> {
+        let stored = store::track(self.track_key.as_ref()?).filter(|stored| stored != track)?;
+        let content = track.items.get(index).map(|item| &item.content);
+        let same = (0..stored.items.len()).filter(|at| Some(&stored.items[*at].content) == content);
+        let index = same.min_by_key(|at| at.abs_diff(index)).unwrap_or(index);
+        Some((stored, index))
+    }
+
     /// Saves the position in the current track for this browser tab.
     pub(super) fn save(&self) {
         let Some((course, index)) = &self.shared.course else {
@@ -40,6 +52,7 @@ impl TeachingState {
         };
         let (timer, track) = (self.shared.timer.print(), course.track.print());
         write_for_tab(COURSE, &format!("{index}\n{timer}\n{track}"));
+        write_for_tab(COURSE_KEY, self.track_key.as_deref().unwrap_or_default());
     }
 }
 
@@ -109,8 +122,22 @@ impl App {
         let track = Track::parse(parts.next()?).ok()?;
 
         self.teaching.shared.timer = timer;
+        self.teaching.track_key = read_for_tab(COURSE_KEY);
+        let (track, index) = self.teaching.edited_track(&track, index).unwrap_or((track, index));
         self.load_track(track, Purpose::Resume(index));
         Some(())
+    }
+
+    /// Loads the current track again if the user has edited it.
+    pub(super) fn follow_stored_track(&mut self) {
+        let shared = &self.teaching.shared;
+        let Some((course, index)) = shared.course.as_ref().filter(|_| shared.dialog.is_none())
+        else {
+            return;
+        };
+        if let Some((track, index)) = self.teaching.edited_track(&course.track, *index) {
+            self.load_track(track, Purpose::Resume(index));
+        }
     }
 
     /// Returns the track and the slide that the address names.
@@ -126,7 +153,9 @@ impl App {
             return;
         }
 
-        let track = link::parse(&value).map_err(|error| error.message(self.settings.locale));
+        let track = link::parse(&value)
+            .map(store::with_notes)
+            .map_err(|error| error.message(self.settings.locale));
 
         if let (Ok(track), Some(slide)) = (&track, slide) {
             let is_resuming = self.teaching.left.is_some() && self.teaching.shared.is_loading;
@@ -166,12 +195,13 @@ impl App {
             Purpose::Present(_) | Purpose::Follow(_) => course.track.shows_address(),
             Purpose::Study(_) | Purpose::Resume(_) => false,
         };
-        shared.address_prompt = shows_address.then(|| AddressPrompt::IfLacking(Rc::clone(&course)));
+        shared.address_prompt = shows_address.then_some(AddressPrompt::IfLacking);
 
         let is_open = shared.course.as_ref().is_some_and(|(open, _)| open.track == course.track);
         if purpose != Purpose::Handout {
             self.teaching.values = TrackValues::of(&course.track);
             self.teaching.linked = None;
+            self.teaching.track_key = store::key_of(&course.track);
         }
 
         let first = match purpose {

@@ -34,6 +34,8 @@ pub(super) struct TeachingState {
     /// The slide to return to after a reload, until it is shown.
     left: Option<resume::LeftSlide>,
     values: slide_link::TrackValues,
+    /// The storage key of the current track, if it is the user's own.
+    track_key: Option<String>,
     /// The slide that was last written to the URL, and its run.
     linked: Option<(u32, LinkedSlide)>,
     /// Set while a link or a reload opens a slide, which must add no history entries.
@@ -114,6 +116,11 @@ impl App {
                 }
                 self.state.picker_open = false;
                 self.play.pause();
+                self.follow_stored_track();
+                if self.shows_course() && self.teaching.shared.dialog.is_none() {
+                    // An import may have changed the lesson to continue with.
+                    self.fetch_suggested(true);
+                }
             }
             Request::FollowLink => self.show_linked_track(),
             Request::Listed(file, source) => self.show_listed(&file, source.as_deref()),

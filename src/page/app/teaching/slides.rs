@@ -107,7 +107,17 @@ impl App {
         if self.screen.is_presenting() || self.teaching.shows_notes {
             return self.open_item((index + 1).min(course.track.end()));
         }
-        match (index + 1..count).find(|index| course.scenario(*index).is_some()) {
+        let challenge = |index: usize| course.track.items[index].challenge();
+        let is_task =
+            |index: &usize| course.scenario(*index).is_some() || challenge(*index).is_some();
+        match (index + 1..count).find(is_task) {
+            Some(index) if let Some(challenge) = challenge(index) => {
+                let number = course.track.challenge_number(index);
+                self.send(Input::Teaching(Request::OpenTrackChallenge(
+                    Rc::clone(challenge),
+                    number,
+                )));
+            }
             Some(index) => self.open_item(index),
             None => {
                 let dialog = match JoinedTrack::of_tab() {
@@ -160,9 +170,16 @@ impl App {
         }
     }
 
-    /// Like [`Self::turn_to`], but stops at the pause before a fix.
+    /// Like [`Self::turn_to`], but stops at the pause before a fix. The slide after that has the fixed run.
     pub(super) fn open_slide(&mut self, index: usize, is_animated: bool) {
-        if self.position().pauses_at(index) {
+        let position = self.position();
+        let is_after_fix = index > 0
+            && position.slides.get(index - 1).is_some_and(|slide| slide.kind == SlideKind::Fix);
+        if is_after_fix && self.solved_lesson().is_none() {
+            self.turn_to(index - 1, false);
+        }
+
+        if position.pauses_at(index) {
             self.show_unsolved(SlideKind::Fix, false);
         } else {
             self.turn_to(index, is_animated);

@@ -9,12 +9,11 @@ impl App {
         matches!(self.teaching.shared.dialog, Some(Dialog::Summary))
     }
 
-    /// Opens or closes the summary to match the URL.
-    pub(in crate::app) fn follow_summary_link(&mut self) {
-        if self.address == Address::Summary {
-            self.teaching.shared.dialog = Some(Dialog::Summary);
-        } else if self.shows_summary() {
-            self.teaching.shared.dialog = None;
+    /// Closes the dialog of the address that has been left, and opens the summary if the new one names it.
+    pub(in crate::app) fn follow_dialog_link(&mut self) {
+        if self.address != Address::Unknown {
+            self.teaching.shared.dialog =
+                (self.address == Address::Summary).then_some(Dialog::Summary);
         }
     }
 

@@ -4,6 +4,8 @@ use std::cell::Cell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use lockstep_sim::base::hash::StableHasher;
+
 use crate::app::App;
 use crate::app::address::{Entry, Location};
 use crate::app::effect::{Effect, Event, Input};
@@ -12,7 +14,7 @@ use crate::app::late::LATE;
 use crate::app::msg::{Msg, PlaybackMsg};
 use crate::app::screen::View;
 use crate::app::{focus_view, playground, setup, teaching};
-use crate::base::storage::{Area, in_memory};
+use crate::base::storage::{self, Area, in_memory};
 
 const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
 const URL: &str = "https://example.org/lockstep/";
@@ -33,13 +35,16 @@ pub(super) struct Tab {
     pub clipboard: Vec<Rc<str>>,
 }
 
+/// The title and the hash of a source.
+type Source = (String, u64);
+
 /// What a user would call the same screen.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Shown {
     Welcome,
     Course,
-    Run { source: Rc<str>, at_ms: i64, is_playground: bool, is_compared: bool },
-    Slide { number: usize, source: Rc<str> },
+    Run { source: Source, at_ms: i64, is_playground: bool, is_compared: bool },
+    Slide { number: usize, source: Option<Source> },
 }
 
 fn host(is_reload: bool) -> Host {
@@ -53,13 +58,22 @@ fn host(is_reload: bool) -> Host {
     }
 }
 
+fn clear(area: Area) {
+    in_memory::keys(area).iter().for_each(|key| in_memory::remove(area, key));
+}
+
 impl Tab {
     /// Opens a link in a new tab, which has an empty session storage.
     pub(super) fn open(link: &str) -> Self {
-        in_memory::keys(Area::Tab).iter().for_each(|key| in_memory::remove(Area::Tab, key));
+        clear(Area::Tab);
+        Self::load(
+            Location { fragment: link.trim_start_matches(URL).to_owned(), state: None },
+            false,
+        )
+    }
 
-        let location = Location { fragment: link.trim_start_matches(URL).to_owned(), state: None };
-        let app = App::new(host(false), location.clone());
+    fn load(location: Location, is_reload: bool) -> Self {
+        let app = App::new(host(is_reload), location.clone());
         let history = vec![location];
         let mut tab =
             Self { app, history, index: 0, is_resting: false, real_ms: 0.0, clipboard: Vec::new() };
@@ -81,6 +95,22 @@ impl Tab {
         self.app = App::new(host(true), self.location().clone());
         self.is_resting = false;
         self.start();
+    }
+
+    /// Returns what a reload would show, and leaves the tab and the storage as they are.
+    pub(super) fn shown_after_reload(&mut self) -> Shown {
+        let areas = [Area::Tab, Area::Shared];
+        let stored = areas.map(|area| storage::entries(area, ""));
+
+        self.app.update(Input::Browser(Event::Leaving));
+        let mut twin = Self::load(self.location().clone(), true);
+        twin.rest();
+
+        for (area, entries) in areas.into_iter().zip(stored) {
+            clear(area);
+            entries.iter().for_each(|(key, value)| assert!(in_memory::set(area, key, value)));
+        }
+        twin.shown()
     }
 
     /// Follows a link within the page.
@@ -174,15 +204,22 @@ impl Tab {
 
     pub(super) fn shown(&self) -> Shown {
         let app = &self.app;
+        let text = app.play.text();
+        let source = (storage::title_of(&text).to_owned(), StableHasher::of(&text));
         if app.screen.is_presenting() && !app.play.is_playground() {
-            Shown::Slide { number: app.position().number(), source: app.play.text() }
+            // A text slide covers the run.
+            let position = app.position();
+            Shown::Slide {
+                number: position.number(),
+                source: position.interlude().is_none().then_some(source),
+            }
         } else if app.shows_course() {
             Shown::Course
         } else if app.is_welcoming() {
             Shown::Welcome
         } else {
             Shown::Run {
-                source: app.play.text(),
+                source,
                 at_ms: app.play.now(),
                 is_playground: app.play.is_playground(),
                 is_compared: app.comparison.is_some(),

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 
 use super::{Area, Backend};
 
-pub(super) static BACKEND: Backend = Backend { get, set, remove, keys, notify: |_| () };
+pub(super) static BACKEND: Backend =
+    Backend { get, set, remove, keys, notify: |_| (), persist: || () };
 
 thread_local! {
     static ITEMS: RefCell<BTreeMap<(Area, String), String>> = RefCell::default();

@@ -19,6 +19,8 @@ pub(crate) struct Backend {
     pub keys: fn(Area) -> Vec<String>,
     /// Announces the change of a key to the components of this tab.
     pub notify: fn(&str),
+    /// Asks the browser not to evict the storage, which now has something that the user made.
+    pub persist: fn(),
 }
 
 /// Replaces the memory that stores values until the page has started.
@@ -167,6 +169,10 @@ pub(crate) fn replace(kind: &'static Kind, key: &str, base: &str, value: &str) {
 }
 
 fn put(kind: &'static Kind, key: &str, base: Option<String>, value: &str, warns: bool) -> bool {
+    if warns && kind.area == Area::Shared {
+        (backend().persist)();
+    }
+
     let base = take_unsaved(kind.area, key).map_or(base, |earlier| earlier.base);
     Unsaved { kind, key: key.to_owned(), base, value: value.to_owned(), warns }.save();
     retry();

@@ -27,8 +27,8 @@ pub(crate) fn is_released(id: &str, text: &str) -> bool {
     hashes(id).any(|released| released == hash)
 }
 
-/// Returns the lesson that had this English title in a release. A stored edit of a lesson is tied to
-/// it by the title alone.
+/// Returns the lesson that had this English title in a release. A stored edit of a lesson finds
+/// it by the title.
 pub(crate) fn titled(title: &str) -> Option<&'static str> {
     let mut lines = TITLES.lines().filter_map(|line| line.split_once(' '));
     lines.find(|(_, released)| *released == title).map(|(id, _)| id)

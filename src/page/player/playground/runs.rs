@@ -67,6 +67,7 @@ impl Controller {
         let run = player.version();
         let mut saved = SavedRun {
             fix: self.experiment.tried_fix(&run.text),
+            document: None,
             run,
             start: self.start.clone(),
             other_start: self.other_start.clone(),

@@ -55,12 +55,32 @@ pub(crate) struct Fix {
     /// The simulated release of RocketMQ.
     #[serde(default)]
     pub release: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    search: Option<Search>,
+}
+
+/// What finds a fix again, in another language.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+struct Search {
+    concern: Concern,
+    now_ms: Ms,
+    /// Its position among the fixes.
+    index: usize,
+    language: String,
 }
 
 impl Fix {
     /// Whether it cannot be tried.
     pub(crate) fn is_advice(&self) -> bool {
         self.source.is_empty()
+    }
+
+    /// Returns it in a language, unless it has that. `before` is the source without it.
+    pub(crate) fn translated(&self, before: &str, locale: Locale) -> Option<Self> {
+        let search = self.search.as_ref().filter(|search| search.language != locale.tag())?;
+        let fixes = find(before, search.concern, search.now_ms, locale).unwrap_or_default();
+        let unchanged = || Self { search: None, ..self.clone() };
+        Some(fixes.into_iter().nth(search.index).unwrap_or_else(unchanged))
     }
 }
 
@@ -120,8 +140,9 @@ pub(crate) fn find(source: &str, concern: Concern, now_ms: Ms, locale: Locale) -
         fixes.push(Fix { title, setting, brief: Brief { rest, cost }, ..Fix::default() });
     }
 
-    for fix in &mut fixes {
+    for (index, fix) in fixes.iter_mut().enumerate() {
         fix.release = session.model().version.to_string();
+        fix.search = Some(Search { concern, now_ms, index, language: locale.tag().to_owned() });
     }
     Some(fixes)
 }

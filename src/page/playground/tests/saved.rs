@@ -9,6 +9,7 @@ fn version(text: &str) -> Version {
 
 fn run(text: &str, past: Vec<Version>) -> SavedRun {
     SavedRun {
+        document: None,
         run: version(text),
         start: version("start"),
         other_start: None,

@@ -1,8 +1,10 @@
 //! Stores a finished lesson in the user's tracks.
 
+use std::rc::Rc;
+
 use lockstep_scenario::{Text, load};
 
-use crate::base::storage::title_of;
+use crate::lesson::result_store;
 use crate::teaching::store;
 use crate::teaching::track::{Content, Item, Track};
 
@@ -11,26 +13,38 @@ fn default_title() -> Text {
     Text { en: "My lessons".to_owned(), zh: Some("我的课程".to_owned()) }
 }
 
+/// Returns the stored lesson that has one of these sources.
+pub(crate) fn stored_lesson(sources: &[Rc<str>]) -> Option<Content> {
+    let items: Vec<Item> = store::tracks().into_iter().flat_map(|(_, track)| track.items).collect();
+    let mut wanted = sources.iter().filter_map(|source| Content::own(source).ok());
+    wanted.find_map(|own| {
+        let item = items.iter().find(|item| item.content.own_source() == own.own_source())?;
+        Some(item.content.clone())
+    })
+}
+
 pub(crate) struct FinishedLesson {
     title: Text,
     content: Content,
-    /// The version that was edited. Under another title, a lesson is a new one.
-    earlier: Option<Content>,
+    /// The stored version that was edited. One that another tab has changed since is no longer found,
+    /// so both are kept.
+    replaced: Option<Content>,
 }
 
 impl FinishedLesson {
-    pub(crate) fn new(source: &str, edited: &str) -> Option<Self> {
-        Some(Self {
-            title: load(source).ok()?.title,
-            content: Content::own(source).ok()?,
-            earlier: Content::own(edited).ok().filter(|_| title_of(edited) == title_of(source)),
-        })
+    /// `earlier` has the sources of which it is a new version, newest first.
+    pub(crate) fn new(source: &Rc<str>, earlier: &[Rc<str>]) -> Option<Self> {
+        let versions = [earlier, std::slice::from_ref(source)].concat();
+        let replaced = stored_lesson(&versions);
+        let content = Content::own(source).ok()?;
+        let content = replaced.as_ref().map_or(content.clone(), |old| content.in_place_of(old));
+        Some(Self { title: load(source).ok()?.title, content, replaced })
     }
 
     /// Updates the tracks that have the lesson, or else adds it to the default track.
     pub(crate) fn keep(&self) {
-        if self.update_tracks() {
-            return;
+        if self.replaced.is_some() {
+            return self.update_tracks();
         }
         match store::tracks().into_iter().find(|(_, track)| track.title == default_title()) {
             Some((key, _)) => drop(self.add_to(&key)),
@@ -44,34 +58,28 @@ impl FinishedLesson {
         key.and_then(|key| self.add_to(key)).unwrap_or_else(|| self.new_track(self.title.clone()))
     }
 
-    /// Returns whether any track has the lesson.
-    fn update_tracks(&self) -> bool {
-        let mut tracks = store::tracks();
-        tracks.retain(|(_, track)| track.items.iter().any(|item| self.is_version(item)));
-        for (key, _) in &tracks {
-            self.add_to(key);
+    fn update_tracks(&self) {
+        let Some(replaced) = &self.replaced else { return };
+        if let Some((old, new)) = replaced.result_id().zip(self.content.result_id()) {
+            result_store::copy_results(&old, &new);
         }
-        !tracks.is_empty()
-    }
 
-    fn is_version(&self, item: &Item) -> bool {
-        item.content == self.content || Some(&item.content) == self.earlier.as_ref()
+        let is_version = |item: &&mut Item| item.content.own_source() == replaced.own_source();
+        for (key, _) in store::track_texts() {
+            store::update_track(&key, |track| {
+                for item in track.items.iter_mut().filter(is_version) {
+                    item.replace_lesson(self.content.clone());
+                }
+            });
+        }
     }
 
     fn add_to(&self, key: &str) -> Option<Track> {
-        let (_, text) = store::track_texts().into_iter().find(|(stored, _)| stored == key)?;
-        let mut track = Track::parse(&text).ok()?;
-        if track.items.iter().any(|item| item.content == self.content) {
-            return Some(track);
-        }
-
-        // A track's notes refer to steps by number, so a version that has some is not replaced.
-        match track.items.iter_mut().find(|item| self.is_version(item) && item.notes.is_empty()) {
-            Some(item) => item.content = self.content.clone(),
-            None => track.add_own(Item::new(self.content.clone())),
-        }
-        store::change_track(key, &text, &track.print());
-        Some(track)
+        store::update_track(key, |track| {
+            if track.items.iter().all(|item| item.content != self.content) {
+                track.add_own(Item::new(self.content.clone()));
+            }
+        })
     }
 
     fn new_track(&self, title: Text) -> Track {

@@ -3,38 +3,24 @@
 mod keep;
 mod names;
 mod read;
+mod stored;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod write;
 
-use lockstep_scenario::{Text, load};
+use std::rc::Rc;
+
+use lockstep_scenario::Text;
 use lockstep_sim::base::ids::Ms;
 use serde::{Deserialize, Serialize};
 
-use crate::base::storage;
-use crate::base::storage::{Area, File, Kind, title_of};
+use crate::base::document::DocumentId;
 use crate::i18n::Locale;
 use crate::lesson::scenario::Scenario;
-use crate::playground::{Proposal, is_shop, moved_step_ms};
-pub(crate) use keep::FinishedLesson;
+use crate::playground::Proposal;
+pub(crate) use keep::{FinishedLesson, stored_lesson};
 pub(crate) use names::Name;
 pub(crate) use write::{DraftError, Problem};
-
-/// The start of a storage key. The title of the run's scenario follows, and a `+` for each
-/// other run of that title.
-const KEY_PREFIX: &str = "lockstep.lesson-draft.";
-
-const DRAFT: Kind = Kind {
-    area: Area::Tab,
-    merge: |ours, _| Some(ours.to_owned()),
-    export: |_, value| match serde_json::from_str::<Draft>(value) {
-        Ok(draft) => File::titled(&draft.print(), "scn"),
-        Err(_) => File::titled(value, "json"),
-    },
-};
-
-/// The copy that outlasts the tab. Each tab also has its own, which no other overwrites.
-const SHARED_DRAFT: Kind = Kind { area: Area::Shared, ..DRAFT };
 
 /// A text in the author's language, with the translation of a lesson that has one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -108,6 +94,11 @@ pub(crate) struct Step {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Draft {
+    #[serde(skip)]
+    key: String,
+    /// `None` in format 1.
+    #[serde(default)]
+    document: Option<DocumentId>,
     pub title: Prose,
     #[serde(default)]
     pub names: Vec<Name>,
@@ -145,37 +136,6 @@ impl Draft {
         draft
     }
 
-    /// Returns the stored draft of this run. If the run has changed since, only its title, its
-    /// names and its edited steps are carried over.
-    pub(crate) fn restored(mut self) -> Self {
-        let Some((_, stored)) = self.stored() else { return self };
-        if stored.source == self.source {
-            // A stored draft without `names` has them in its body.
-            if stored.names.is_empty() {
-                return Self { names: self.names, body: self.body, ..stored };
-            }
-            return stored;
-        }
-
-        self.saved = stored.saved;
-        self.title = stored.title;
-        self.keep_names(stored.names);
-
-        let edited: Vec<Step> = stored.steps.into_iter().filter(|step| step.is_edited).collect();
-        let mut taken_ms: Vec<Ms> = edited.iter().map(|step| step.at_ms).collect();
-        for step in edited {
-            // A step follows its action, unless it would displace another edited one.
-            let moved_ms = moved_step_ms(&stored.source, &self.source, step.at_ms);
-            let at_ms = moved_ms.filter(|ms| !taken_ms.contains(ms)).unwrap_or(step.at_ms);
-            taken_ms.push(at_ms);
-
-            let index = self.add_step(at_ms);
-            self.steps[index] = Step { at_ms, ..step };
-            self.has_outdated_steps = true;
-        }
-        self
-    }
-
     /// Adds an empty step unless that time has one. Returns the step's index.
     pub(crate) fn add_step(&mut self, at_ms: Ms) -> usize {
         match self.steps.binary_search_by_key(&at_ms, |step| step.at_ms) {
@@ -187,80 +147,8 @@ impl Draft {
         }
     }
 
-    pub(crate) fn save(&self) {
-        // Strings and integers always serialize.
-        let json = serde_json::to_string(self).unwrap_or_default();
-        let write = if self.is_saved() { storage::write_quietly } else { storage::write };
-        let key = self.key();
-        for kind in [&DRAFT, &SHARED_DRAFT] {
-            write(kind, &key, &json);
-        }
+    /// Returns the sources of which its lesson is a new version, newest first.
+    pub(crate) fn earlier(&self) -> Vec<Rc<str>> {
+        self.saved.iter().chain([&self.source]).map(|source| source.as_str().into()).collect()
     }
-
-    /// Records that its lesson is saved, and returns the version that this replaces.
-    pub(crate) fn finish(&self) -> String {
-        Self { saved: Some(self.print()), ..self.clone() }.save();
-        self.saved.clone().unwrap_or_else(|| self.source.clone())
-    }
-
-    fn is_saved(&self) -> bool {
-        self.saved.as_ref().is_some_and(|saved| *saved == self.print())
-    }
-
-    /// Returns the stored drafts of runs with the same title, this tab's first.
-    fn namesakes(&self) -> Vec<(String, Self)> {
-        let title = title_of(&self.source);
-        let mut all = Vec::new();
-        for area in [Area::Tab, Area::Shared] {
-            for key in storage::keys(area, &format!("{KEY_PREFIX}{title}")) {
-                let draft = storage::read(area, &key)
-                    .and_then(|json| serde_json::from_str::<Self>(&json).ok());
-                all.extend(
-                    draft
-                        .filter(|draft| title_of(&draft.source) == title)
-                        .map(|draft| (key, draft)),
-                );
-            }
-        }
-        all
-    }
-
-    /// Returns the stored draft of this run or of an earlier version of it, with its key.
-    fn stored(&self) -> Option<(String, Self)> {
-        let mut all = self.namesakes();
-        let same = all.iter().position(|(_, draft)| draft.source == self.source);
-        let index = same.or_else(|| {
-            all.iter().position(|(_, draft)| is_same_run(&draft.source, &self.source))
-        })?;
-        Some(all.swap_remove(index))
-    }
-
-    /// The draft of another run gives way only if its lesson is saved.
-    fn key(&self) -> String {
-        let own = self
-            .stored()
-            .or_else(|| self.namesakes().into_iter().find(|(_, draft)| draft.is_saved()));
-        match own {
-            Some((key, _)) => key,
-            None => {
-                storage::free_key(Area::Shared, &format!("{KEY_PREFIX}{}", title_of(&self.source)))
-            }
-        }
-    }
-}
-
-/// Whether two sources with one title are versions of one run. All runs of the shop have the same
-/// title, so they must also ask the same question and share half of the actions of the shorter one.
-fn is_same_run(first: &str, second: &str) -> bool {
-    if !is_shop(first) {
-        return true;
-    }
-    let (Ok(first), Ok(second)) = (load(first), load(second)) else { return false };
-
-    let [mut own, mut other] = [first.journal(), second.journal()];
-    own.retain(|(at_ms, _)| *at_ms > 0);
-    other.retain(|(at_ms, _)| *at_ms > 0);
-
-    let shared = own.iter().filter(|action| other.contains(action)).count();
-    first.framing.question == second.framing.question && 2 * shared >= own.len().min(other.len())
 }

@@ -6,7 +6,6 @@ use super::names::take_names;
 use super::{Answer, Draft, Prose, Quiz, Step};
 use crate::i18n::Locale;
 use crate::i18n::panel::new_scenario;
-use crate::lesson::catalogue::titled;
 use crate::lesson::scenario::{Scenario, is_told};
 use crate::playground::is_shop;
 use crate::teaching::paragraphs::{Paragraph, paragraphs};
@@ -36,7 +35,7 @@ pub(super) fn read(scenario: &Scenario) -> Draft {
         ..Draft::default()
     };
 
-    let is_built_in = titled(&program.title.en).is_some();
+    let is_built_in = scenario.lesson_id().is_some();
     if is_built_in {
         // The lesson's text and expectations describe the run without the user's actions.
         paragraphs.retain(|paragraph| match &*paragraph.keyword {

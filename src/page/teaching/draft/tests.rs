@@ -3,12 +3,11 @@
 use lockstep_scenario::{Lang, Program, load};
 
 use super::*;
-use crate::base::storage::in_memory;
+use crate::base::storage::{self, Area, in_memory, title_of};
 use crate::i18n::panel::new_scenario;
-use crate::lesson::scenario::FIRST_TEXT;
+use crate::lesson::scenario::{FIRST, FIRST_TEXT};
 use crate::playground::{Clients, OutcomeText, Question, STARTER, propose_steps};
 use crate::teaching::store;
-use crate::teaching::track::Content;
 
 const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
 const CRASH: &str = "at 3s p1 sends A1\nat 3.3s p1 sends A2\nat 4s c1 crashes\n";
@@ -18,8 +17,9 @@ fn prose(text: &str) -> Prose {
 }
 
 fn proposed(source: &str, locale: Locale) -> Draft {
-    let scenario = Scenario::read("", source).unwrap();
+    let scenario = Scenario::of_link(source, FIRST, FIRST_TEXT).unwrap();
     let draft = Draft::new(&scenario, propose_steps(&scenario, 0, locale, &|| false));
+    let draft = draft.of_document(DocumentId(1));
     Draft { title: prose("Mine"), ..draft }
 }
 
@@ -157,7 +157,6 @@ fn text_that_is_missing_or_would_be_lost_is_reported_at_its_step() {
 
     rejects(None, Problem::NoTitle, |draft| draft.title = prose(" "));
     rejects(None, Problem::TitleTaken, |draft| draft.title = prose("Playground"));
-    rejects(None, Problem::TitleTaken, |draft| draft.title = prose(title_of(FIRST_TEXT)));
     rejects(None, Problem::NoSteps, |draft| draft.steps.clear());
     rejects(Some(1), Problem::NoCaption, |draft| draft.steps[1].caption = prose(" \n"));
     rejects(Some(1), Problem::Comment, |draft| draft.steps[1].caption = prose("Order # 7"));
@@ -178,9 +177,9 @@ fn a_stored_draft_keeps_its_edits_when_the_run_goes_on() {
     draft.steps[0].is_edited = true;
     draft.steps.pop();
     draft.save();
-    assert_eq!(shop(CRASH).restored(), draft);
+    assert_eq!(shop(CRASH).restored(false), draft);
 
-    let longer = shop(&format!("{CRASH}at 9s c2 crashes\n")).restored();
+    let longer = shop(&format!("{CRASH}at 9s c2 crashes\n")).restored(false);
     assert!(longer.has_outdated_steps);
     assert_eq!(longer.steps[0], draft.steps[0]);
     assert!(longer.steps.iter().any(|step| step.caption.text.starts_with("c2 crashes")));
@@ -194,25 +193,39 @@ fn an_edited_step_follows_its_action_when_another_comes_between() {
     assert_eq!(draft.steps[1].at_ms, 5_000);
     draft.save();
 
-    let changed = shop(&format!("{CRASH}at 4.3s p1 sends B1\n")).restored();
-    assert_eq!(changed.steps[1], Step { at_ms: 4_299, ..draft.steps[1].clone() });
+    let changed = shop(&format!("{CRASH}at 4.3s p1 sends B1\n")).restored(false);
+    assert_eq!(changed.steps[1], Step { at_ms: 4_298, ..draft.steps[1].clone() });
     assert!(changed.steps.iter().all(|step| !step.caption.text.starts_with("c1 crashes")));
 }
 
 #[test]
-fn a_finished_lesson_is_stored_and_an_edit_replaces_it_unless_retitled() {
-    let first = shop(CRASH).to_source().unwrap();
-    let edited = first.replace("c1 crashes.", "It is gone.");
-    let variant = edited.replace("Mine", "Other");
+fn a_finished_lesson_replaces_its_earlier_version_whatever_its_title() {
+    let first: Rc<str> = shop(CRASH).to_source().unwrap().into();
+    let renamed: Rc<str> = first.replace("Mine", "Other").into();
+    let copy: Rc<str> = renamed.replace("c1 crashes.", "It is gone.").into();
     for (source, earlier) in
-        [(&*first, STARTER), (&edited, &first), (&variant, &edited), (&variant, &variant)]
+        [(&first, None), (&renamed, Some(&first)), (&copy, None), (&copy, None)]
     {
-        FinishedLesson::new(source, earlier).unwrap().keep();
+        FinishedLesson::new(source, earlier.cloned().as_slice()).unwrap().keep();
     }
 
     let [(_, track)] = &store::tracks()[..] else { panic!("expected one track") };
-    let stored: Vec<Content> = track.items.iter().map(|item| item.content.clone()).collect();
-    assert_eq!(stored, [edited, variant].map(|source| Content::own(&source).unwrap()));
+    let stored = Vec::from_iter(track.items.iter().filter_map(|item| item.content.own_source()));
+    assert_eq!(stored, [&*renamed, &copy]);
+}
+
+#[test]
+fn actions_that_follow_at_once_are_one_step_and_no_question_shows_the_next() {
+    let mut draft =
+        shop("at 3s A1 takes 6s\nat 3s p1 sends A1\nat 3.001s c2 crashes\nat 3.5s c1 crashes\n");
+    let caption = draft.steps[0].caption.text.clone();
+    assert!(
+        ["6 s", "Shop sends A1", "c2 crashes"].iter().all(|part| caption.contains(part)),
+        "{caption}"
+    );
+
+    draft.steps[1].quiz = quiz("Who crashes?", ["c2", "c1"]);
+    assert!(lesson(&draft).asks[0].at_ms < 3_500);
 }
 
 #[test]
@@ -251,35 +264,52 @@ fn a_question_and_its_answers_may_have_any_characters() {
 }
 
 #[test]
-fn a_draft_outlasts_its_tab_and_its_saved_lesson_can_be_continued() {
-    let fresh = |actions| Draft { title: Prose::default(), ..shop(actions) }.restored();
+fn a_draft_outlasts_its_tab_and_belongs_to_its_document() {
+    let fresh = |actions: &str, document| {
+        let draft = Draft { title: Prose::default(), ..shop(actions) };
+        draft.of_document(DocumentId(document)).restored(false)
+    };
+    let longer = format!("{CRASH}at 9s p1 sends B1\n");
     let draft = shop(CRASH);
     draft.save();
-    in_memory::remove(Area::Tab, &draft.key());
-    assert_eq!(fresh(CRASH), draft);
+    in_memory::remove(Area::Tab, &draft.key);
+    assert_eq!(fresh(CRASH, 1), draft);
 
     draft.finish();
-    assert_eq!(fresh(CRASH).finish(), draft.to_source().unwrap());
-    assert_eq!(fresh("at 3s p1 sends B1\n").title, Prose::default());
+    assert_eq!(*fresh(&longer, 1).earlier()[0], draft.to_source().unwrap());
+    assert_eq!(fresh(&longer, 2).title, Prose::default());
 }
 
 #[test]
-fn a_draft_follows_its_run_after_a_rehearsal_and_no_other() {
-    let fresh = |actions: &str| Draft { title: Prose::default(), ..shop(actions) }.restored();
-    let mut draft = shop(CRASH);
-    draft.steps[0].caption = prose("Two messages.");
-    draft.steps[0].is_edited = true;
-    draft.save();
+fn the_drafts_of_two_tabs_both_outlast_them() {
+    let close_tab =
+        || in_memory::keys(Area::Tab).iter().for_each(|key| in_memory::remove(Area::Tab, key));
+    let drafts = ["Ours", "Theirs"].map(|title| Draft { title: prose(title), ..shop(CRASH) });
+    for draft in drafts {
+        draft.save();
+        draft.save();
+        close_tab();
+    }
 
-    let other = fresh("at 4s p1 sends B1\n");
-    assert_eq!(other.title, Prose::default());
-    other.save();
-    assert_eq!(fresh(CRASH), draft);
+    for title in ["Ours", "Theirs"] {
+        let draft = shop(CRASH).restored(true);
+        assert_eq!(draft.title, prose(title));
+        draft.finish();
+        close_tab();
+    }
+    assert_eq!(storage::keys(Area::Shared, "").len(), 2);
+}
 
-    draft.finish();
-    let longer = fresh(&format!("{CRASH}at 9s p1 sends B1\n"));
-    assert_eq!((&longer.title, &longer.steps[0]), (&draft.title, &draft.steps[0]));
-    assert_eq!(longer.finish(), draft.to_source().unwrap(), "it replaces the presented lesson");
+#[test]
+fn a_draft_of_format_1_migrates_to_the_run_that_continues_its_own() {
+    let key = "lockstep.lesson-draft.Playground".to_owned();
+    Draft { key, document: None, title: prose("Released"), ..shop(CRASH) }.save();
+
+    assert_eq!(shop("at 4s p1 sends B1\n").restored(false).title, prose("Mine"));
+    assert_eq!(
+        shop(&format!("{CRASH}at 9s p1 sends B1\n")).restored(false).title,
+        prose("Released")
+    );
 }
 
 fn rename(draft: &mut Draft, head: &str, locale: Locale, text: &str) {
@@ -313,7 +343,7 @@ fn a_name_survives_a_change_of_the_run() {
     rename(&mut draft, "label p1", Locale::En, "Refunds");
     draft.save();
 
-    let longer = shop(&format!("{CRASH}at 70s p1 sends A3\n")).restored();
+    let longer = shop(&format!("{CRASH}at 70s p1 sends A3\n")).restored(false);
     assert!(lesson(&longer).steps[0].text.en.starts_with("Refunds sends"));
 }
 
@@ -321,9 +351,9 @@ fn a_name_survives_a_change_of_the_run() {
 fn an_own_lesson_goes_before_the_closing_slides() {
     let track = "track 2\nslide Welcome\nlesson C1\nslide Summary\nslide Thanks\n";
     let key = store::add_track(track);
-    let source = shop(CRASH).to_source().unwrap();
+    let source = shop(CRASH).to_source().unwrap().into();
 
-    let track = FinishedLesson::new(&source, &source).unwrap().add_to_track(Some(&key));
+    let track = FinishedLesson::new(&source, &[]).unwrap().add_to_track(Some(&key));
     let titles = Vec::from_iter(track.items.iter().map(|item| item.content.title(Locale::En)));
     assert_eq!(titles[2..], ["Mine", "Summary", "Thanks"]);
 }

@@ -5,7 +5,6 @@ use lockstep_sim::base::ids::Ms;
 
 use super::{Answer, Draft, Prose, Quiz, Step};
 use crate::i18n::Locale;
-use crate::lesson::catalogue::titled;
 use crate::playground::is_shop;
 
 /// A lesson from the playground runs this long after its last step.
@@ -19,7 +18,7 @@ const QUESTION_MARKS: [char; 2] = ['?', '？'];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Problem {
     NoTitle,
-    /// The lesson would count as an edit of the built-in scenario with that title.
+    /// The lesson would count as a run of the playground.
     TitleTaken,
     NoSteps,
     NoCaption,
@@ -68,7 +67,7 @@ impl Draft {
         if self.title.is_blank() {
             return Err(Problem::NoTitle);
         }
-        if titled(&one_line(&self.title.text)).is_some() || is_shop(&self.title.print("title")) {
+        if is_shop(&self.title.print("title")) {
             return Err(Problem::TitleTaken);
         }
         self.title.check()

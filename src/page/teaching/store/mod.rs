@@ -32,6 +32,36 @@ pub(crate) fn tracks() -> Vec<(String, Track)> {
     track_texts().into_iter().filter_map(parse).collect()
 }
 
+pub(crate) fn track(key: &str) -> Option<Track> {
+    Track::parse(&storage::read(Shared, key)?).ok()
+}
+
+pub(crate) fn key_of(track: &Track) -> Option<String> {
+    tracks().into_iter().find(|(_, stored)| stored == track).map(|(key, _)| key)
+}
+
+/// Returns the user's own version of a track from a link, which has no notes or comments.
+pub(crate) fn with_notes(public: Track) -> Track {
+    let namesakes =
+        || tracks().into_iter().map(|(_, own)| own).filter(|own| own.title == public.title);
+    let own = namesakes()
+        .find(|own| *own == public)
+        .or_else(|| namesakes().find(|own| own.without_notes() == public));
+    own.unwrap_or(public)
+}
+
+/// Changes a stored track, and returns it.
+pub(crate) fn update_track(key: &str, change: impl FnOnce(&mut Track)) -> Option<Track> {
+    let text = storage::read(Shared, key)?;
+    let old = Track::parse(&text).ok()?;
+    let mut new = old.clone();
+    change(&mut new);
+    if new != old {
+        change_track(key, &text, &new.print());
+    }
+    Some(new)
+}
+
 /// Stores a new track and returns its key.
 pub(crate) fn add_track(text: &str) -> String {
     let slot: u32 =

@@ -12,6 +12,7 @@ mod tests;
 mod text_slide;
 #[cfg(test)]
 mod text_slide_tests;
+mod versions;
 
 use std::rc::Rc;
 
@@ -38,6 +39,8 @@ const SLIDE_MINUTES: u32 = 1;
 const SLIDES_VERSION: u32 = 2;
 /// The version of track files that has challenges.
 const CHALLENGES_VERSION: u32 = 3;
+/// The version of track files that has the ids of edited lessons.
+const IDS_VERSION: u32 = 4;
 
 /// The id of the workshop whose participants reach every lesson and challenge through its link.
 const WORKSHOP: &str = "workshop";
@@ -98,8 +101,10 @@ pub(crate) enum Content {
 impl Eq for Content {}
 
 /// A teacher's lesson, whose source is part of the track.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct OwnLesson {
+    /// `None` until it is edited, because the hash of its source serves as its id.
+    id: Option<String>,
     pub source: Rc<str>,
     title: Text,
     parts: Parts,
@@ -165,7 +170,21 @@ impl Content {
             has_question: !program.asks.is_empty(),
             ending: Ending { exercise, fix, takeaway: !program.about.en.is_empty() },
         };
-        Ok(Self::Own(Rc::new(OwnLesson { source: source.into(), title: program.title, parts })))
+        Ok(Self::Own(Rc::new(OwnLesson {
+            id: None,
+            source: source.into(),
+            title: program.title,
+            parts,
+        })))
+    }
+
+    /// Returns the source of a teacher's lesson or challenge.
+    pub(crate) fn own_source(&self) -> Option<&str> {
+        match self {
+            Self::Own(own) => Some(&own.source),
+            Self::Challenge(challenge) if challenge.number.is_none() => Some(&challenge.source),
+            Self::Lesson(_) | Self::Challenge(_) | Self::Slide(_) | Self::Break => None,
+        }
     }
 
     pub(crate) fn is_lesson(&self) -> bool {
@@ -218,7 +237,10 @@ impl Content {
     pub(crate) fn result_id(&self) -> Option<String> {
         match self {
             Self::Lesson(position) => Some(position.lesson.id.to_owned()),
-            Self::Own(own) => Some(format!("own-{:016x}", StableHasher::of(&own.source))),
+            Self::Own(own) => own
+                .id
+                .clone()
+                .or_else(|| Some(format!("own-{:016x}", StableHasher::of(&own.source)))),
             Self::Challenge(_) | Self::Slide(_) | Self::Break => None,
         }
     }
@@ -302,14 +324,11 @@ impl Item {
     }
 }
 
-/// Replaces the text that is shown in `locale` with one line. If that leaves only the other
-/// language, it serves for both.
+/// Replaces the text that is shown in `locale` with one line, which then serves for both languages.
 pub(crate) fn set_text(text: &mut Text, input: &str, locale: Locale) {
     let line = input.split_whitespace().collect::<Vec<_>>().join(" ");
-    match (locale, &text.zh) {
-        (Locale::Zh, Some(_)) => text.zh = Some(line).filter(|line| !line.is_empty()),
-        _ if line.is_empty() => text.en = text.zh.take().unwrap_or_default(),
-        _ => text.en = line,
+    if line != text.get(lang(locale)) {
+        *text = Text { en: line, zh: None };
     }
 }
 
@@ -370,7 +389,7 @@ impl Track {
         }
     }
 
-    /// Whether any slide shows an address to the audience.
+    /// Whether any slide shows the page's address to the audience.
     pub(crate) fn shows_address(&self) -> bool {
         self.items.iter().any(|item| match &item.content {
             Content::Slide(slide) => slide.address.is_some(),
@@ -398,11 +417,5 @@ impl Track {
     pub(crate) fn end(&self) -> usize {
         let has_own_end = self.items.last().is_some_and(|item| item.text_slide().is_some());
         self.items.len() - usize::from(has_own_end)
-    }
-
-    /// Returns the first address that a text slide spells out.
-    pub(crate) fn address(&self) -> Option<&str> {
-        let mut all = self.items.iter().filter_map(|item| item.text_slide()?.address.as_deref());
-        all.find(|address| !address.is_empty())
     }
 }

@@ -3,7 +3,7 @@
 use lockstep_scenario::{Text, parse_time};
 
 use super::{
-    CHALLENGES_VERSION, Content, Item, MAX_MINUTES, Note, NoteTarget, TextSlide, Track, is_address,
+    Content, IDS_VERSION, Item, MAX_MINUTES, Note, NoteTarget, TextSlide, Track, is_address,
 };
 use crate::lesson::catalogue::LessonPosition;
 use crate::lesson::format::{
@@ -27,6 +27,7 @@ const KEYWORDS: &[&str] = &[
     "text",
     "address",
     "challenge",
+    "id",
 ];
 const NOTE_EXAMPLE: &str = "note 1|intro|question|goal|fix|takeaway TEXT";
 const ENDING_EXAMPLE: &str = "ending [exercise] [fix] [takeaway]";
@@ -59,7 +60,7 @@ impl Track {
     }
 
     fn parse_lines(text: &str) -> Result<Self, FormatError> {
-        let header_line = header(text, "track", CHALLENGES_VERSION)?;
+        let header_line = header(text, "track", IDS_VERSION)?;
         let mut parser = Parser::default();
         let mut lines = lines(text).peekable();
         while let Some(line) = lines.next() {
@@ -140,6 +141,22 @@ impl Parser {
                 item.ending = ending(words, parts.ending)?;
                 if std::mem::replace(&mut self.has_ending, true) {
                     return Err(ErrorKind::Repeated("ending"));
+                }
+            }
+            "id" => {
+                let id = canonical(self.arguments(rest));
+                let is_valid = |name: &str| name.bytes().all(|byte| byte.is_ascii_alphanumeric());
+                if !id.strip_prefix("own-").is_some_and(is_valid) {
+                    return Err(ErrorKind::Malformed("id own-1234abcd"));
+                }
+
+                let content = &mut self.item("id")?.content;
+                match content {
+                    Content::Own(_) if content.kept_id().is_none() => {
+                        *content = content.with_id(Some(id))
+                    }
+                    Content::Own(_) => return Err(ErrorKind::Repeated("id")),
+                    _ => return Err(ErrorKind::OutsideLesson("id")),
                 }
             }
             "minutes" => {

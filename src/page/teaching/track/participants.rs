@@ -88,22 +88,15 @@ fn of_contents(title: Text, contents: Vec<Content>) -> Track {
     Track { title, items: contents.into_iter().map(Item::new).collect(), comments: Vec::new() }
 }
 
-fn own_source(content: &Content) -> Option<&str> {
-    match content {
-        Content::Own(own) => Some(&own.source),
-        Content::Challenge(challenge) if challenge.number.is_none() => Some(&challenge.source),
-        _ => None,
-    }
-}
-
 fn shared_content(item: &Item) -> Option<Content> {
     (item.content.is_lesson() || item.challenge().is_some()).then(|| public_content(&item.content))
 }
 
-fn public_content(content: &Content) -> Content {
-    let stripped = own_source(content).and_then(without_notes);
+pub(super) fn public_content(content: &Content) -> Content {
+    let stripped = content.own_source().and_then(without_notes);
     // Neither a note nor a comment makes a source valid.
-    stripped.and_then(|source| Content::own(&source).ok()).unwrap_or_else(|| content.clone())
+    let public = stripped.and_then(|source| Content::own(&source).ok());
+    public.map_or_else(|| content.clone(), |own| own.with_id(content.kept_id().map(str::to_owned)))
 }
 
 /// Returns the name of a built-in lesson or challenge in a list.

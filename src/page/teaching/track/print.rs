@@ -2,7 +2,9 @@
 
 use lockstep_scenario::Text;
 
-use super::{CHALLENGES_VERSION, Content, Item, NoteTarget, SLIDES_VERSION, Track, built_in};
+use super::{
+    CHALLENGES_VERSION, Content, IDS_VERSION, Item, NoteTarget, SLIDES_VERSION, Track, built_in,
+};
 use crate::lesson::format::VERSION;
 use crate::lesson::slides::Ending;
 
@@ -40,7 +42,9 @@ fn version_of(item: &Item) -> u32 {
     let is_plain = item.text_slide().is_none()
         && item.ending == Ending::USUAL
         && item.notes.iter().all(|note| is_known(note.target));
-    if item.challenge().is_some() {
+    if item.content.kept_id().is_some() {
+        IDS_VERSION
+    } else if item.challenge().is_some() {
         CHALLENGES_VERSION
     } else if is_plain {
         VERSION
@@ -71,6 +75,7 @@ fn push_item(lines: &mut Vec<String>, item: &Item, known: &[(&str, Track)]) {
             lines.extend(slide.address.as_ref().map(|address| statement("address", address)));
         }
     }
+    lines.extend(item.content.kept_id().map(|id| format!("id {id}")));
     lines.extend(item.minutes.map(|minutes| format!("minutes {minutes}")));
     if item.ending != Ending::USUAL {
         let words = Ending::WORDS.into_iter().zip(item.ending.flags());

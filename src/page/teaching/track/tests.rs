@@ -89,7 +89,7 @@ fn a_soft_line_break_in_a_stored_note_or_scenario_still_opens() {
 fn errors_give_the_line_and_a_remedy() {
     let cases = [
         ("track 1", "topic t", 1, "must begin with “track 1”"),
-        ("track 1", "track 4", 1, "newer version"),
+        ("track 1", "track 5", 1, "newer version"),
         ("# Opening", "title Again", 5, "Remove one"),
         ("# Opening", "minutes 3", 5, "Move it below"),
         ("poison-message", "poison-mesage", 6, "Did you mean “05-1-poison-message”?"),
@@ -148,14 +148,18 @@ fn links_do_not_repeat_built_in_notes() {
 }
 
 #[test]
-fn editing_a_note_keeps_the_other_language() {
+fn an_edited_or_cleared_note_loses_its_translation() {
     let mut track = Track::parse(SAMPLE).unwrap();
     let item = &mut track.items[0];
     item.set_note((NoteTarget::Step(2), 0), "新的\n要点", Locale::Zh);
     item.set_note((NoteTarget::Question, 0), " ", Locale::En);
     item.set_note((NoteTarget::Goal, 0), "Pairs.\nbreak 5", Locale::En);
-    let expected = "note 2 Ask first.\nzh 新的 要点\nnote goal Pairs. break 5\n\n";
+    let expected = "note 2 新的 要点\nnote goal Pairs. break 5\n\n";
     assert!(track.print().contains(expected), "{}", track.print());
+
+    let mut track = Track::parse(SAMPLE).unwrap();
+    track.items[0].set_note((NoteTarget::Step(2), 0), "", Locale::En);
+    assert_eq!(track.items[0].notes_for(NoteTarget::Step(2)).count(), 0);
 }
 
 #[test]

@@ -13,7 +13,7 @@ fn a_file_and_a_link_lose_nothing() {
     assert_eq!(link::parse(&link::value(&track)).as_ref(), Ok(&track));
     let slide = track.items[0].text_slide().unwrap();
     assert_eq!((&*slide.heading.en, &*slide.lines[1].en), ("Why <b>order</b> & #1", "# Second"));
-    assert_eq!(track.address(), Some("https://example.com/a?b=c#s=d"));
+    assert_eq!(slide.address.as_deref(), Some("https://example.com/a?b=c#s=d"));
     assert_eq!(track.lessons().map(|(index, _)| index).collect::<Vec<_>>(), [1, 2]);
 }
 
@@ -31,7 +31,7 @@ fn a_track_is_saved_in_the_lowest_version_that_holds_it() {
 fn a_teachers_lesson_can_have_a_fix_and_a_takeaway() {
     let track =
         Track::parse(include_str!("../../../../tests/data/fuzz/track/own-fix.track")).unwrap();
-    assert_eq!((track.items[1].ending, track.address()), (Ending::ALL, Some("example.com/x")));
+    assert_eq!(track.items[1].ending, Ending::ALL);
 }
 
 #[test]
@@ -62,12 +62,12 @@ fn errors_give_the_line_and_a_remedy() {
 }
 
 #[test]
-fn editing_a_line_keeps_the_other_language_and_adds_no_statement() {
+fn editing_a_line_removes_its_translation_and_adds_no_statement() {
     let mut track = Track::parse(SAMPLE).unwrap();
     let slide = track.items[0].text_slide_mut().unwrap();
     slide.set_line(0, "新的", Locale::Zh);
     slide.set_line(1, " ", Locale::En);
     slide.set_line(5, "Last\nbreak 5", Locale::En);
-    let expected = "text First `point`\nzh 新的\ntext Last break 5\naddress";
+    let expected = "text 新的\ntext Last break 5\naddress";
     assert!(track.print().contains(expected), "{}", track.print());
 }

@@ -1,6 +1,6 @@
 //! Access to Web Storage, and notification of changes.
 
-use std::cell::{OnceCell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 
 use gloo_events::EventListener;
@@ -11,7 +11,7 @@ use yew::Callback;
 use super::embed::is_embedded;
 use crate::base::storage::{self, Area, Backend};
 
-pub(crate) static BACKEND: Backend = Backend { get, set, remove, keys, notify };
+pub(crate) static BACKEND: Backend = Backend { get, set, remove, keys, notify, persist };
 
 /// Returns `None` if storage is blocked, and in an embedded player.
 fn storage(area: Area) -> Option<Storage> {
@@ -43,6 +43,18 @@ fn keys(area: Area) -> Vec<String> {
     (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?).collect()
 }
 
+/// Asks once for each page load. Only a secure context has a storage manager.
+fn persist() {
+    let Some(window) = web_sys::window().filter(|window| window.is_secure_context()) else {
+        return;
+    };
+    let manager = window.navigator().storage();
+    if !is_embedded() && !manager.is_undefined() && !HAS_ASKED.replace(true) {
+        // A refusal leaves the storage as it is.
+        let _ = manager.persist();
+    }
+}
+
 /// A subscription to changes, which ends when it is dropped.
 pub(crate) struct Watcher {
     prefix: &'static str,
@@ -50,6 +62,7 @@ pub(crate) struct Watcher {
 }
 
 thread_local! {
+    static HAS_ASKED: Cell<bool> = const { Cell::new(false) };
     static WATCHERS: RefCell<Vec<Weak<Watcher>>> = const { RefCell::new(Vec::new()) };
     static OTHER_TABS: OnceCell<Option<EventListener>> = const { OnceCell::new() };
 }

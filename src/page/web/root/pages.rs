@@ -128,7 +128,7 @@ impl Root {
             create_portal(notes, popup.host.clone())
         });
         let asks_address = teaching.address_prompt.as_ref().is_some_and(|prompt| match prompt {
-            AddressPrompt::IfLacking(course) => must_ask_address(&course.track),
+            AddressPrompt::IfLacking => must_ask_address(),
             AddressPrompt::Always => true,
         });
 

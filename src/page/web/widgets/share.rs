@@ -13,6 +13,7 @@ use crate::i18n::Locale;
 use crate::web::context::use_setup;
 use crate::web::screens::embed::text::EmbedText;
 use crate::web::screens::presenter::{WorkshopText, is_local};
+use crate::web::screens::track::participants::ParticipantsText;
 use crate::web::widgets::copy::{CopyButton, ManualCopy};
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
@@ -28,6 +29,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn ShareCard(props: &Props) -> Html {
     let (shared, texts) = (&props.shared, EmbedText(props.locale));
+    let notes = ParticipantsText(props.locale);
     let card = use_node_ref();
     let result = Rc::clone(shared);
     use_effect_with(card.clone(), move |card| {
@@ -80,6 +82,10 @@ pub(crate) fn ShareCard(props: &Props) -> Html {
             }
             <CopyButton text={shared.embed_code.clone()} name={texts.embed_code()} label={texts.copy_embed_code()}
                 done={texts.embed_code_copied()} hint={texts.embed_hint()} />
+            if let Some(link) = shared.teachers_link.clone() {
+                <CopyButton text={link} name={notes.teachers_link()} label={notes.copy_teachers_link()}
+                    done={notes.teachers_link_copied()} hint={notes.teachers_link_hint()} />
+            }
         </div>
     }
 }

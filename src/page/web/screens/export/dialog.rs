@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
-use web_sys::{Document, HtmlElement};
+use web_sys::{Document, Element, HtmlElement};
 use yew::prelude::*;
 
 use super::capture::Capture;
@@ -12,6 +12,7 @@ use super::svg::file_stem;
 use crate::app::frame::Frame;
 use crate::i18n::clock;
 use crate::i18n::tracks::ExportText;
+use crate::teaching::clip::title;
 use crate::web::platform::paint::elements;
 use crate::web::widgets::download::{save, save_blob};
 
@@ -58,7 +59,7 @@ async fn download(frame: &Frame, as_png: bool) -> Option<()> {
 fn document(frame: &Frame) -> Option<String> {
     let page = web_sys::window()?.document()?;
     let heading = |frame: &Frame| {
-        let parts = [frame.scenario.title(frame.locale), &clock(frame.now_ms)].join(" · ");
+        let parts = [title(&frame.scenario, frame.locale), &clock(frame.now_ms)].join(" · ");
         parts.trim_start_matches(" · ").to_owned()
     };
     // The page's headings name the variant that the second run uses.
@@ -85,12 +86,18 @@ fn caption(page: &Document) -> Vec<String> {
     for selector in
         [".motion-line.is-shown", ".caption-heading, .caption-text", ".playground-sentence"]
     {
-        let lines: Vec<String> = elements(page, selector)
-            .map(|line| line.unchecked_into::<HtmlElement>().inner_text())
-            .collect();
+        let lines: Vec<String> = elements(page, selector).map(text_without_button).collect();
         if !lines.is_empty() {
             return lines;
         }
     }
     Vec::new()
+}
+
+/// Returns the visible text of a line, without the button that it may end in.
+fn text_without_button(line: Element) -> String {
+    let button = line.query_selector("small > button").ok().flatten();
+    let label = button.and_then(|button| button.text_content()).unwrap_or_default();
+    let text = line.unchecked_into::<HtmlElement>().inner_text();
+    text.trim_end().trim_end_matches(label.trim()).trim_end().to_owned()
 }

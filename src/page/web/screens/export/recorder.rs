@@ -9,7 +9,7 @@ use crate::app::frame::Frame;
 use crate::lesson::scenario::Scenario;
 use crate::lesson::stops::Stop;
 use crate::run::opened::Opened;
-use crate::teaching::clip::{Caption, ClipRange, ClipStatus, MAX_CLIP_MINUTES};
+use crate::teaching::clip::{Caption, ClipRange, ClipStatus, MAX_CLIP_MINUTES, title};
 use crate::web::diagram::motion_text;
 use crate::web::screens::export::ClipWriter;
 use crate::web::screens::presenter::drawing::{OffscreenRun, Task};
@@ -57,7 +57,7 @@ impl Recorder {
         let mut run = OffscreenRun::new(&scenario, frame.locale, opened, Rc::downgrade(task));
         run.still.show(frame.shown.0, frame.shown.1);
 
-        let writer = ClipWriter::new(scenario.title(frame.locale), frame.locale)?;
+        let writer = ClipWriter::new(title(&scenario, frame.locale), frame.locale)?;
         let left_ms = MAX_CLIP_MINUTES * 60_000;
         Some(Self { run, writer, caption: Caption::default(), left_ms, report })
     }
@@ -119,7 +119,7 @@ impl Recorder {
         let caption = if is_moving {
             motion_text(&frame).map(|line| Caption::new(&line, ""))
         } else {
-            Caption::of(&frame.scenario, stop, frame.locale)
+            Caption::of(&frame.scenario, (stop, frame.now_ms), frame.locale)
         };
         if let Some(caption) = caption {
             self.caption = caption;

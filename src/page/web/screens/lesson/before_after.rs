@@ -38,7 +38,7 @@ pub(super) fn BeforeAfter(Props { frame, changed, varied, shows_after }: &Props)
     let text = FocusText(frame.locale);
     let plain = varied.as_ref().map(|(_, plain)| Rc::clone(plain));
     let lesson = use_focus_view().state.original;
-    let runs = use_memo(lesson.clone(), |lesson| LessonRuns::of(&frame.scenario, lesson.as_ref()?));
+    let runs = use_memo(lesson.clone(), |lesson| LessonRuns::of(&frame.scenario, lesson));
     let comparison = use_memo((lesson, plain, changed.clone()), |(_, plain, changed)| {
         compare(&frame.scenario, runs.as_ref().as_ref()?, plain.as_deref(), changed.as_deref())
     });

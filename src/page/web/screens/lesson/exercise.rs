@@ -31,11 +31,11 @@ pub(crate) struct Props {
 pub(crate) fn Exercise(Props { frame, step }: &Props) -> Html {
     let (view, text, language) = (use_focus_view(), FocusText(frame.locale), lang(frame.locale));
     let lesson = view.original.clone();
-    let solved = use_memo(lesson.clone(), |lesson| solution(lesson.as_ref()?));
+    let solved = use_memo(lesson.clone(), |lesson| solution(lesson));
     let presentation = frame.scenario.presentation();
     let option_sources = use_memo(lesson.clone(), |lesson| {
         let options = presentation.options().iter();
-        Vec::from_iter(options.map(|option| solution_with(lesson.as_ref()?, &option.replacement)))
+        Vec::from_iter(options.map(|option| solution_with(lesson, &option.replacement)))
     });
     let has_room = !frame.presenting && !view.is_workbench;
     let range = Slider::of(&frame.scenario).filter(|_| solved.is_some());
@@ -48,7 +48,7 @@ pub(crate) fn Exercise(Props { frame, step }: &Props) -> Html {
     use_record_solved(frame, state.verdict.is_solved());
     let Some(goal) = frame.scenario.program.goals.first() else { return html! { <p></p> } };
 
-    let is_changed = lesson.as_ref() != Some(frame.text()) || state.is_slid();
+    let is_changed = lesson != *frame.text() || state.is_slid();
     let has_ended = !view.is_moving && frame.now_ms >= frame.until_ms;
     let task = with_code(frame, &text.goal(goal.text.get(language)), false);
     let explanation = slid

@@ -61,7 +61,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     let offer = verdict.and_then(Verdict::offer);
     let is_unsolved =
         view.has_task || verdict.is_some_and(|own| !own.is_solved() && offer.is_none());
-    let next = use_next(&view, is_unsolved && !view.is_moving);
+    let next = use_next(&view);
 
     // A run without steps is played like a video.
     let (back, second, primary) = match has_steps {
@@ -130,20 +130,21 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     </>}
 }
 
-/// Returns the handler of the primary button. If that would skip a task, it ignores the second click of
-/// a double click.
+/// Returns the handler of the primary button.
 #[hook]
-fn use_next(view: &FocusView, skips_task: bool) -> Callback<MouseEvent> {
+fn use_next(view: &FocusView) -> Callback<MouseEvent> {
     let last_click_ms = use_mut_ref(|| f64::NEG_INFINITY);
-    let send = view.send.clone();
 
-    Callback::from(move |event: MouseEvent| {
-        let is_repeat = event.time_stamp() - *last_click_ms.borrow() < DOUBLE_CLICK_MS;
-        // A key has no click count.
-        if !(skips_task && is_repeat && event.detail() > 0) {
-            last_click_ms.replace(event.time_stamp());
-            send.emit(Request::Next);
-        }
+    view.send.reform(move |event: MouseEvent| {
+        // A key has no click count, and some touch screens always report one click.
+        let is_click = event.detail() > 0;
+        let is_repeat = is_click && event.time_stamp() - *last_click_ms.borrow() < DOUBLE_CLICK_MS;
+        last_click_ms.replace(if is_click && !is_repeat {
+            event.time_stamp()
+        } else {
+            f64::NEG_INFINITY
+        });
+        if is_repeat { Request::NextAgain } else { Request::Next }
     })
 }
 

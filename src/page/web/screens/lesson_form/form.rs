@@ -10,13 +10,11 @@ use super::finish::FinishButtons;
 use super::preview::StepPreview;
 use super::step::step_fields;
 use crate::app::frame::Frame;
-use crate::app::teaching::context::Request;
 use crate::base::slice::Slice;
 use crate::i18n::{Locale, clock};
 use crate::lesson::scenario::Scenario;
 use crate::playground::propose_steps;
 use crate::teaching::draft::{Draft, DraftError, Name, Step};
-use crate::web::context::use_teaching;
 use crate::web::platform::real_time;
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
@@ -92,36 +90,26 @@ pub(crate) struct Props {
 
 fn new_draft(Props { frame, proposes_steps }: &Props) -> Draft {
     // The frame's scenario lacks the latest actions, which only its text has.
-    let Ok(scenario) = Scenario::read("", frame.text()) else { return Draft::default() };
-    if !proposes_steps {
-        return Draft::new(&scenario, Vec::new());
-    }
+    let Ok(scenario) = Scenario::of_own(frame.text(), &frame.scenario) else {
+        return Draft::default();
+    };
 
     let slice = Slice::new(real_time::now_ms, PROPOSAL_MS);
-    Draft::new(&scenario, propose_steps(&scenario, frame.now_ms, frame.locale, &|| slice.is_over()))
-}
-
-/// Closes the form when a link or the Back button opens another scenario behind it.
-#[hook]
-fn use_close_on_other_scenario(frame: &Frame) {
-    let send = use_teaching().send;
-    let title = &frame.scenario.program.title;
-    let first_title = use_memo((), |()| title.clone());
-    use_effect_with(*first_title != *title, move |has_changed| {
-        if *has_changed {
-            send.emit(Request::Show(None));
-        }
-    });
+    let propose = || propose_steps(&scenario, frame.now_ms, frame.locale, &|| slice.is_over());
+    let proposals = proposes_steps.then(propose).unwrap_or_default();
+    Draft::new(&scenario, proposals).of_document(frame.document.id)
 }
 
 #[component]
 pub(crate) fn LessonForm(props: &Props) -> Html {
     let locale = props.frame.locale;
     let text = FormText(locale);
+    let is_edit = !props.proposes_steps;
     let initial = use_memo((), |()| new_draft(props));
-    let state =
-        use_reducer_eq(|| State { draft: Draft::clone(&initial).restored(), ..State::default() });
-    use_close_on_other_scenario(&props.frame);
+    let state = use_reducer_eq(|| State {
+        draft: Draft::clone(&initial).restored(is_edit),
+        ..State::default()
+    });
     let form = Form { state, locale };
     let draft = &form.state.draft;
 
@@ -147,7 +135,7 @@ pub(crate) fn LessonForm(props: &Props) -> Html {
             if let Some(index) = selected {
                 <StepPreview {locale} source={draft.preview_source(index)} name={text.step(index + 1)} />
             }
-            <FinishButtons draft={draft.clone()} {locale} {onerror} />
+            <FinishButtons draft={draft.clone()} opened={is_edit.then(|| props.frame.document.opened.clone())} {locale} {onerror} />
         </div>
     }
 }

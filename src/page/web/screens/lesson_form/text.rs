@@ -11,7 +11,6 @@ catalogue! {
         edit = "Edit lesson", "编辑课程";
         title = "Lesson title", "课程标题";
         names = "Names in the diagram", "图中的名称";
-        shares_notes = "The link from Share includes your notes.", "“分享”生成的链接里包含你的备注。";
         hint =
             "Each step pauses the run and shows its caption. The first sentence or line is the heading.",
             "每个步骤会暂停运行并显示说明文字，说明文字的第一句话或第一行用作标题。";
@@ -36,6 +35,9 @@ catalogue! {
             "For another time, close this dialog and pause the run there. This browser keeps your draft.",
             "如需其他时刻，请关闭对话框并在该时刻暂停。草稿会保留在此浏览器中。";
         discard = "Discard changes", "放弃更改";
+        changed_elsewhere =
+            "Another tab has changed this lesson. Yours will be saved as a copy.",
+            "另一个标签页修改了这节课。你的版本将另存为副本。";
         add_to_track = "Add to track", "添加到学习路线";
         saving =
             "Each saves the lesson in this browser, under Teach.",
@@ -43,6 +45,7 @@ catalogue! {
     }
     with {
         step(number: usize) = "Step {number}", "第 {number} 步";
+        save_copy(title: &str) = "Save as a copy, instead of replacing “{title}” in your tracks", "另存为副本，不替换各路线中的“{title}”";
         answer(number: usize) = "Answer {number}", "选项 {number}";
         add_step(time: &str) = "Add a step at {time}", "在 {time} 添加步骤";
     }

@@ -14,6 +14,7 @@ use crate::app::teaching::context as teaching;
 use crate::app::teaching::context::Dialog;
 use crate::i18n::Locale;
 use crate::i18n::setup::SetupText;
+use crate::lesson::course_text::CourseText;
 use crate::web::context::Setup;
 use crate::web::context::Teaching;
 use crate::web::screens::code::CodeButton;
@@ -118,7 +119,7 @@ pub(super) fn more(
                 <hr />
             </div>
             <div hidden={frame.presenting}>
-                <>if has_views { { item(SetupText(frame.locale).setup(), text.setup_hint(), show_setup) } }</>
+                <>if has_views { { item(SetupText(frame.locale).setup(), text.setup_hint(), show_setup) } } else { <div class="narrow-only">{ item(CourseText(frame.locale).your_system(), "", show_setup) }</div> }</>
                 { item(text.import(), text.import_hint(), import) }
                 <>if *has_run { { item(text.open(), text.open_hint(), on.reform(|_| Msg::Panel(PanelMsg::TogglePicker))) } }</>
                 <hr />

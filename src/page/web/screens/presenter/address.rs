@@ -11,8 +11,8 @@ use crate::base::storage;
 use crate::base::storage::{Area, File, Kind};
 use crate::i18n::Locale;
 use crate::teaching::challenge_number;
-use crate::teaching::track::participants::SEPARATOR;
-use crate::teaching::track::{TextSlide, Track};
+use crate::teaching::track::participants::{SEPARATOR, is_file};
+use crate::teaching::track::{Item, TextSlide, Track};
 
 /// The light margin that the QR standard requires, in modules.
 const QUIET_ZONE: i32 = 4;
@@ -95,31 +95,26 @@ pub(crate) fn web_address() -> Option<String> {
     page_address().or(answer)
 }
 
-/// Returns the address that the track or the page provides.
-fn provided_address(track: &Track) -> Option<String> {
-    track.address().filter(|own| !is_local(own)).map(str::to_owned).or_else(page_address)
-}
-
 /// Whether the address has to come from the presenter.
-pub(crate) fn lacks_address(track: &Track) -> bool {
-    provided_address(track).is_none()
+pub(crate) fn lacks_address() -> bool {
+    page_address().is_none()
 }
 
-pub(crate) fn must_ask_address(track: &Track) -> bool {
-    lacks_address(track) && storage::read(Area::Tab, KEY).is_none()
+pub(crate) fn must_ask_address() -> bool {
+    lacks_address() && storage::read(Area::Tab, KEY).is_none()
 }
 
-/// Returns the address at which the participants of a track open Lockstep.
-pub(crate) fn track_address(track: &Track) -> Option<String> {
-    let answer = storage::read(Area::Tab, KEY).filter(|answer| !answer.is_empty());
-    provided_address(track).or(answer)
+/// Returns the address at which the participants open Lockstep.
+pub(crate) fn audience_address() -> Option<String> {
+    page_address().or_else(|| storage::read(Area::Tab, KEY).filter(|answer| !answer.is_empty()))
 }
 
-/// Adds the participants' list to the address of a page, if the track has one.
+/// Adds the participants' list to the address of a page, if the track has one. The single file cannot
+/// download a list that is in a file.
 pub(crate) fn with_list(address: String, track: &Track, locale: Locale) -> String {
     match track.audience_value(locale) {
-        Some(value) => track_link(&address, &value),
-        None => address,
+        Some(value) if address != SINGLE_FILE || !is_file(&value) => track_link(&address, &value),
+        _ => address,
     }
 }
 
@@ -138,23 +133,27 @@ pub(crate) fn readable(address: &str) -> &str {
     }
 }
 
-/// Returns the address that a text slide shows.
+/// Returns the address that a text slide shows. The first one before any lesson is that of the page,
+/// unless it has a query or a fragment.
 pub(crate) fn slide_address(slide: &TextSlide, track: &Track, locale: Locale) -> Option<String> {
     let own = slide.address.as_ref()?;
     if own.is_empty() || is_local(own) {
-        Some(with_list(page_address().or_else(|| track_address(track))?, track, locale))
-    } else {
-        Some(own.clone())
+        return Some(with_list(audience_address()?, track, locale));
     }
+
+    let opening = track.items.iter().take_while(|item| item.text_slide().is_some());
+    let first = opening.filter_map(Item::text_slide).find(|slide| slide.address.is_some());
+    let is_page = first == Some(slide) && !own.contains(['#', '?']);
+    Some(if is_page { with_list(own.clone(), track, locale) } else { own.clone() })
 }
 
 /// Returns the address of the built-in challenge at `index`, which opens it under its slide's number.
 /// A track with a single address has that instead.
 pub(crate) fn challenge_address(track: &Track, index: usize, locale: Locale) -> Option<String> {
     let challenge = track.items.get(index)?.challenge()?;
-    let address = track_address(track)?;
-    if let Some(value) = track.audience_value(locale) {
-        return Some(track_link(&address, &value));
+    let address = audience_address()?;
+    if track.audience_value(locale).is_some() {
+        return Some(with_list(address, track, locale));
     }
 
     let page = address.split('#').next()?;

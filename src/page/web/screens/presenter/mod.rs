@@ -18,8 +18,8 @@ mod timer;
 use web_sys::KeyboardEvent;
 
 pub(crate) use address::{
-    challenge_address, is_local, lacks_address, must_ask_address, readable, slide_address,
-    track_address, track_link, web_address, with_list,
+    audience_address, challenge_address, is_local, lacks_address, must_ask_address, readable,
+    slide_address, track_link, web_address, with_list,
 };
 pub(crate) use address_dialog::{AddressButton, AddressDialog};
 pub(crate) use countdown::Countdown;

@@ -64,7 +64,8 @@ pub(crate) fn Details(Props { track, is_built_in, is_linked, locale, onedit }: &
     };
     let share_list =
         share(participants.link(), |track, locale| track.delivery(locale).value().to_owned());
-    let share_track = share(text.link(), |track, _| link::value(track));
+    let share_track = share(text.link(), |track, _| link::value(&track.without_notes()));
+    let share_notes = share(participants.teachers_link(), |track, _| link::value(track));
     let download = {
         let track = Rc::clone(track);
         move |_: MouseEvent| {
@@ -85,9 +86,10 @@ pub(crate) fn Details(Props { track, is_built_in, is_linked, locale, onedit }: &
                     <button class="button" disabled={is_empty} onclick={load(Purpose::Handout)}>{ text.handout() }</button>
                     if is_own && track.has_tasks() { <button class="button" onclick={share_list}>{ participants.link() }</button> }
                     <button class="button" onclick={share_track}>{ text.share() }</button>
+                    if track.has_notes() { <button class="button" onclick={share_notes}>{ participants.copy_teachers_link() }</button> }
                     <button class="button" onclick={download}>{ text.save_file() }</button>
                     <button class="button" onclick={onedit.reform(|_| ())}>{ if is_own { text.edit() } else { text.duplicate() } }</button>
-                    if lacks_address(track) || web_address().is_none() { <AddressButton {locale} /> }
+                    if lacks_address() { <AddressButton {locale} /> }
                     if is_current {
                         <button class="button" onclick={teaching.on(Request::LeaveTrack)}>{ text.leave() }</button>
                     }

@@ -24,7 +24,7 @@ use crate::web::widgets::storage::StorageWarning;
 
 fn title(dialog: &Dialog, locale: Locale) -> &'static str {
     match dialog {
-        Dialog::Tracks(_) => TrackText(locale).tracks(),
+        Dialog::Tracks(_) | Dialog::Track(_) => TrackText(locale).tracks(),
         Dialog::List(_) => HeaderText(locale).list(),
         Dialog::Results => ResultsText(locale).title(),
         Dialog::Export => ExportText(locale).title(),
@@ -47,7 +47,10 @@ pub(crate) fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
     let content = match dialog {
         Dialog::Summary => return html! { <SummaryPage {locale} /> },
         Dialog::Tracks(linked) => {
-            html! { <Library linked={linked.clone()} source={frame.text().clone()} {locale} /> }
+            html! { <Library selected={linked.clone()} is_linked=true source={frame.text().clone()} {locale} /> }
+        }
+        Dialog::Track(track) => {
+            html! { <Library selected={Some(Ok(track.clone()))} is_linked=false source={frame.text().clone()} {locale} /> }
         }
         Dialog::List(track) => html! { <List track={track.clone()} {locale} /> },
         Dialog::Results => html! { <ResultsView {locale} /> },
@@ -69,7 +72,7 @@ pub(crate) fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
     let onclose = close.reform(|_: Event| ());
     let class = classes!(
         "teaching-dialog",
-        matches!(dialog, Dialog::Tracks(_)).then_some("is-wide"),
+        matches!(dialog, Dialog::Tracks(_) | Dialog::Track(_)).then_some("is-wide"),
         is_lesson_form.then_some("is-wide has-lesson-form")
     );
     html! {

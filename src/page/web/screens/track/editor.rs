@@ -24,12 +24,19 @@ use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::storage::DeleteButton;
 
+/// The removed items with their indices, oldest first.
+pub(crate) type Removed = Vec<(usize, Item)>;
+/// The index of the item whose form is open.
+type Open = UseStateHandle<Option<usize>>;
+
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
     pub track: Rc<Track>,
     /// The source of the open scenario.
     pub source: Rc<str>,
     pub locale: Locale,
+    pub removed: Removed,
+    pub onremoved: Callback<Removed>,
     pub onchange: Callback<Track>,
     pub onerror: Callback<String>,
     pub ondone: Callback<()>,
@@ -118,6 +125,7 @@ pub(crate) fn Editor(props: &Props) -> Html {
         <section class="track-details track-editor">
             <label class="small">{ text.name() }<input class="track-name" value={name.value} oninput={name.oninput} onblur={name.onblur} /></label>
             <ol class="track-items">{ for (0..track.items.len()).map(|index| row(props, index, &open, &typing)) }</ol>
+            <div role="status">{ undo_button(props, &open) }</div>
             <div class="teaching-actions">
                 <select ref={select} aria-label={text.lesson_to_add()}>
                     { for catalogue::listed().enumerate().map(|(index, position)| html! {
@@ -144,21 +152,49 @@ pub(crate) fn Editor(props: &Props) -> Html {
     }
 }
 
-/// Renders an item. `open` is the index of the item whose form is open.
-fn row(props: &Props, index: usize, open: &UseStateHandle<Option<usize>>, typing: &Typing) -> Html {
+fn undo_button(props: &Props, open: &Open) -> Option<Html> {
+    let ((index, item), earlier) = props.removed.split_last()?;
+    let label = TrackText(props.locale).undo_remove(&item.content.title(props.locale));
+
+    let (index, item, earlier) = (*index, item.clone(), earlier.to_vec());
+    let (open, onremoved) = (open.clone(), props.onremoved.clone());
+    let onclick = props.edit(move |track, _: MouseEvent| {
+        track.items.insert(index.min(track.items.len()), item.clone());
+        open.set(open.map(|open| open + usize::from(open >= index)));
+        onremoved.emit(earlier.clone());
+    });
+    Some(html! { <button class="button track-undo" {onclick}>{ label }</button> })
+}
+
+fn row(props: &Props, index: usize, open: &Open, typing: &Typing) -> Html {
     let (locale, item) = (props.locale, &props.track.items[index]);
     let (text, title) = (TrackText(locale), props.track.item_title(index, locale));
     let move_button = |to: Option<usize>, class: &'static str, label: String| {
         let onclick = to.map(|to| {
+            let open = open.clone();
             props.edit(move |track, event: MouseEvent| {
                 track.items.swap(index, to);
+                open.set(open.map(|open| {
+                    if open == index || open == to { index + to - open } else { open }
+                }));
                 follow_item(&event, to, class);
             })
         });
         html! { <button class={classes!("icon-button", class)} aria-label={label.clone()} title={label} aria-disabled={to.is_none().to_string()} {onclick}>{ icon(Icon::Chevron) }</button> }
     };
     let below = Some(index + 1).filter(|to| *to < props.track.items.len());
-    let remove = props.edit(move |track, _: MouseEvent| drop(track.items.remove(index)));
+    let remove = {
+        let (open, Props { removed, onremoved, .. }) = (open.clone(), props.clone());
+        props.edit(move |track, event: MouseEvent| {
+            // The second click of a double click meets the next item.
+            if event.detail() < 2 {
+                onremoved.emit([&removed[..], &[(index, track.items.remove(index))]].concat());
+                open.set(
+                    open.filter(|open| *open != index).map(|open| open - usize::from(open > index)),
+                );
+            }
+        })
+    };
     let planned = item.planned_minutes().to_string();
     let minutes = typing.bind(Field::Minutes(index), &planned, move |track, input| {
         let minutes = whole_number(input.trim()).filter(|m| (1..=MAX_MINUTES).contains(m));

@@ -17,7 +17,7 @@ use crate::teaching::course::Course;
 use crate::web::context::use_teaching;
 use crate::web::screens::presenter::drawing::{Drawing, Task, draw};
 use crate::web::screens::presenter::{
-    AddressButton, lacks_address, readable, track_address, with_list,
+    AddressButton, audience_address, lacks_address, readable, with_list,
 };
 use crate::web::widgets::focus;
 
@@ -34,6 +34,14 @@ pub(super) struct Handout {
     pub course: Rc<Course>,
     /// `None` until they are drawn.
     pub diagrams: Option<Rc<Diagrams>>,
+}
+
+impl Handout {
+    /// Whether a lesson before the item at `index` asks a question.
+    pub(super) fn has_question_before(&self, index: usize) -> bool {
+        let mut lessons = (0..index).filter_map(|index| self.course.scenario(index));
+        lessons.any(|lesson| !lesson.program.asks.is_empty())
+    }
 }
 
 #[hook]
@@ -70,7 +78,7 @@ pub(crate) fn HandoutPage(Props { course, locale }: &Props) -> Html {
     let text = HandoutText(locale);
     let (answers, with_notes) = (use_state(|| false), use_state(|| false));
     let with_summary = use_state(|| track.is_built_in());
-    let address = track_address(track);
+    let address = audience_address();
     let list =
         address.clone().map(|address| readable(&with_list(address, track, locale)).to_owned());
     use_page(teaching.on(Request::CloseHandout), list.clone());
@@ -86,15 +94,17 @@ pub(crate) fn HandoutPage(Props { course, locale }: &Props) -> Html {
         let minutes = track.start_minutes(index);
         format!("{}:{:02}", minutes / 60, minutes % 60)
     };
+    // The summary states the answers of the lessons' questions.
+    let hides_answers = !*answers && handout.has_question_before(track.items.len());
     let is_drawn = handout.diagrams.is_some();
     html! {
         <div class="handout-page" role="dialog" aria-label={text.title()} tabindex="-1" aria-busy={(!is_drawn).to_string()}>
             <div class="handout-tools">
                 { option(text.answers(), &answers) }
                 { option(text.notes(), &with_notes) }
-                { option(OrderSummaryText(locale).name(), &with_summary) }
+                <>if !hides_answers { { option(OrderSummaryText(locale).name(), &with_summary) } }</>
                 <span class="muted" role="status">{ (!is_drawn).then(|| text.drawing()) }</span>
-                if lacks_address(track) { <AddressButton {locale} /> }
+                if lacks_address() { <AddressButton {locale} /> }
                 <button class="button primary" disabled={!is_drawn} onclick={print}>{ text.print() }</button>
                 <button class="button" onclick={teaching.on(Request::CloseHandout)}>{ TrackText(locale).close() }</button>
             </div>
@@ -110,7 +120,7 @@ pub(crate) fn HandoutPage(Props { course, locale }: &Props) -> Html {
                     </tbody>
                 </table>
                 { for track.items.iter().enumerate().filter_map(section) }
-                <>if *with_summary { { summary(locale, address.as_deref()) } }</>
+                <>if *with_summary && !hides_answers { { summary(locale, address.as_deref()) } }</>
             </article>
         </div>
     }

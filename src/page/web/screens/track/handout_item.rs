@@ -50,9 +50,12 @@ impl Section<'_> {
     }
 
     fn text_slide(&self, slide: &TextSlide) -> Html {
+        // A slide after a question may sum up its answer.
+        let is_hidden = !self.answers && self.handout.has_question_before(self.index);
+        let lines = slide.lines.iter().filter(|_| !is_hidden || slide.address.is_some());
         html! {<>
             if !slide.heading.en.is_empty() { <h2>{ self.text(&slide.heading) }</h2> }
-            { for slide.lines.iter().map(|line| self.paragraph("", line)) }
+            { for lines.map(|line| self.paragraph("", line)) }
             if let Some(address) = slide_address(slide, &self.handout.course.track, self.locale) { <p class="handout-address">{ readable(&address) }</p> }
             { self.notes(self.item.notes_for(NoteTarget::Slide).collect()) }
         </>}
@@ -77,7 +80,7 @@ impl Section<'_> {
 
     fn lesson(&self, scenario: &Scenario) -> Html {
         let program = &scenario.program;
-        // Steps after a question, the fix and the takeaway would give away its answer.
+        // Steps and diagrams after a question, the fix and the takeaway would give away its answer.
         let is_revealed = self.answers || program.asks.is_empty();
         let ending = self.handout.course.ending(self.index);
         let ending = Ending { fix: ending.fix && self.answers, takeaway: is_revealed, ..ending };
@@ -92,11 +95,14 @@ impl Section<'_> {
         </>}]];
         for (index, slide) in all.iter().enumerate() {
             let is_run = matches!(slide.kind, SlideKind::Step(_) | SlideKind::Outcome);
-            if is_run && hidden_from.is_some_and(|from| index > from) {
+            let is_hidden = hidden_from.is_some_and(|from| index > from);
+            if is_run && is_hidden {
                 continue;
             }
-            let diagram = illustrated.contains(slide).then(|| self.diagram(*slide));
-            let (ends_part, content) = (diagram.is_some(), self.slide(scenario, slide.kind));
+            let is_drawn = illustrated.contains(slide) && !is_hidden;
+            let diagram = is_drawn.then(|| self.diagram(*slide));
+            let (ends_part, content) =
+                (is_drawn || is_question(slide), self.slide(scenario, slide.kind));
             if let Some(part) = parts.last_mut() {
                 part.push(match is_question(slide) {
                     true => html! { <>{ diagram }{ content }</> },

@@ -1,11 +1,12 @@
 //! The list of built-in and stored tracks, with the selected one beside it.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use super::details::Details;
-use super::editor::Editor;
+use super::editor::{Editor, Removed};
 use super::file_button::FileButton;
 use super::unreadable::Unreadable;
 use crate::base::storage::{File, title_of};
@@ -32,7 +33,9 @@ impl Reducible for TrackList {
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     /// The track to select, or the error in a track link.
-    pub linked: Option<Result<Track, String>>,
+    pub selected: Option<Result<Track, String>>,
+    /// Whether an address has opened that track.
+    pub is_linked: bool,
     /// The source of the open scenario.
     pub source: Rc<str>,
     pub locale: Locale,
@@ -42,13 +45,15 @@ pub(crate) struct Props {
 pub(crate) fn Library(props: &Props) -> Html {
     let (teaching, locale) = (use_teaching(), props.locale);
     let (state, text) = (use_reducer(TrackList::load), TrackText(locale));
+    // By the key of their track.
+    let removed = use_state(BTreeMap::<String, Removed>::new);
     let dispatcher = state.dispatcher();
     let act = Callback::from(move |action| dispatcher.dispatch(action));
     use_storage_change(store::TRACKS, act.reform(|()| Action::Reload));
     {
         let (act, current) = (act.clone(), teaching.course.clone());
         let current = current.and_then(|(course, _)| state.position(&course.track));
-        use_effect_with(props.linked.clone(), move |linked| {
+        use_effect_with(props.selected.clone(), move |linked| {
             act.emit(match linked.clone() {
                 Some(Ok(track)) => Action::Open(track),
                 Some(Err(error)) => Action::Fail(error),
@@ -88,7 +93,8 @@ pub(crate) fn Library(props: &Props) -> Html {
         Action::Create(track)
     };
     let is_built_in = selected.key.is_none();
-    let linked = props.linked.as_ref().and_then(|linked| linked.as_ref().ok());
+    let linked =
+        props.selected.as_ref().filter(|_| props.is_linked).and_then(|linked| linked.as_ref().ok());
     let is_linked =
         !state.is_editing && selected.track.as_deref().is_ok_and(|own| linked == Some(own));
     let onedit = |track: &Rc<Track>| {
@@ -113,9 +119,16 @@ pub(crate) fn Library(props: &Props) -> Html {
     let key = selected.key.clone().unwrap_or_else(|| state.selected.to_string());
     let key = key.trim_end_matches('+');
     let ondelete = act.reform(|()| Action::Delete);
+    let onremoved = {
+        let (removed, key) = (removed.clone(), key.to_owned());
+        move |items| {
+            removed
+                .set(BTreeMap::clone(&removed).into_iter().chain([(key.clone(), items)]).collect())
+        }
+    };
     let content = match &selected.track {
         Ok(track) if state.is_editing => html! {
-            <Editor {key} track={track.clone()} {locale} source={props.source.clone()} onchange={act.reform(Action::Change)}
+            <Editor {key} removed={removed.get(key).cloned().unwrap_or_default()} {onremoved} track={track.clone()} {locale} source={props.source.clone()} onchange={act.reform(Action::Change)}
                 onerror={act.reform(Action::Fail)} ondone={act.reform(|()| Action::Edit(false))} {ondelete} />
         },
         Ok(track) => {

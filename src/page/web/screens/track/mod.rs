@@ -9,7 +9,7 @@ mod handout_item;
 mod item_form;
 mod items;
 mod library;
-mod participants;
+pub(crate) mod participants;
 mod results;
 mod summary;
 mod typing;

@@ -17,9 +17,13 @@ catalogue! {
     ParticipantsText;
     plain {
         link = "Link for participants", "学员链接";
+        teachers_link = "Link with speaker notes", "含演讲者备注的链接";
+        copy_teachers_link = "Copy with speaker notes", "复制（含演讲者备注）";
+        teachers_link_copied = "Copied with speaker notes", "已复制（含演讲者备注）";
+        teachers_link_hint = "For another teacher. The other links have no notes or comments.", "供其他讲师使用。其他链接不含备注和注释。";
         includes_notes =
-            "Copy link and Save as file include your speaker notes. The link for participants does not.",
-            "“复制链接”和“保存为文件”都带有演讲者备注，学员链接不带。";
+            "Only Copy with speaker notes and Save as file include your notes and comments.",
+            "只有“复制（含演讲者备注）”和“保存为文件”带有你的备注和注释。";
         save_file = "Save the file for participants", "保存学员文件";
     }
     with {

@@ -55,10 +55,6 @@ pub(crate) fn record(change: Change, old: Option<&str>, new: Option<&str>) {
     recent::edit(None, new, now_ms());
 }
 
-pub(crate) fn record_run(text: &str) {
-    recent::record(text, Status::Run, now_ms());
-}
-
 /// Returns the saved draft of the source `of`, if it differs from that source.
 pub(crate) fn kept(of: &str) -> Option<String> {
     storage::read(Area::Tab, &key(of)).filter(|draft| draft != of)

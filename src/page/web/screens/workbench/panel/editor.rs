@@ -99,16 +99,13 @@ pub(crate) fn Editor(props: &Props) -> Html {
     let run = {
         let (on, text, field) = (on.clone(), text.clone(), field.clone());
         let of = offered.clone().unwrap_or_else(|| running.clone());
-        let (running, is_replaced) = (running.clone(), is_replaced.setter());
+        let is_replaced = is_replaced.setter();
         Callback::from(move |()| {
             // The textarea may be newer than the last render.
             let written = field.cast::<HtmlTextAreaElement>().map(|field| field.value());
             let text = written.map_or_else(|| text.clone(), Rc::from);
             if lockstep_scenario::load(&text).is_ok() {
                 drafts::keep(&of, None);
-                if text != running {
-                    drafts::record_run(&text);
-                }
                 is_replaced.set(false);
                 on.emit(Msg::Run(RunMsg::RunText(text)));
             } else {

@@ -12,8 +12,12 @@ use yew::prelude::*;
 use crate::app::frame::Frame;
 use crate::app::msg::PanelMsg;
 use crate::app::msg::{Msg, Tab};
+use crate::base::document::DocumentId;
+use crate::base::merge::merge;
+use crate::i18n::compare::CompareText;
 use crate::i18n::panel::PanelText;
 use crate::web::context::use_setup;
+use crate::web::screens::workbench::comparison::sign;
 
 mod cause_chain;
 mod charts;
@@ -121,10 +125,13 @@ pub(crate) fn Panel(props: &Props) -> Html {
     // A step that opens the log refers to its lines.
     let shows_requests = use_setup().shows_requests && !is_step_view;
     use_panel_width(tab, *wide && tab == Tab::Charts, shows_requests);
+    let side = frame.side.filter(|_| matches!(tab, Tab::Log | Tab::Charts));
+    let run = side.map(|side| html! { <>{ sign(side) }{ " " }{ CompareText(frame.locale).shown_run(side.index() + 1) }</> });
     html! {
         <div class="panel" data-tab={tab.word()}>
             { tabs(tab, texts, &list, &on_tab) }
             <div key="body" ref={body} class="panel-body" id="panel-body" role="tabpanel" aria-labelledby={format!("tab-{}", button(tab).word())} tabindex="-1">
+                <p key="run" class="small muted" hidden={run.is_none()}>{ run }</p>
                 <div key="views" class="views-bar" hidden={tab != Tab::Charts}>{ views::bar(frame.locale, &wide, &range) }</div>
                 <div key={content.word()} class={classes!("panel-tab", content.word())}>
                     { match tab {
@@ -148,20 +155,26 @@ pub(crate) fn Panel(props: &Props) -> Html {
 /// Restores the saved draft when a scenario opens.
 #[hook]
 fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Option<Draft>>) {
-    let opened = use_mut_ref(|| None::<usize>);
+    let opened = use_mut_ref(|| None::<(usize, DocumentId, Rc<str>)>);
     let keeps_draft = use_setup().keeps_input;
     {
         let (draft, on) = (draft.clone(), on.clone());
         let lesson = Rc::clone(&frame.scenario);
+        let document = frame.document.id;
         let run = (Rc::as_ptr(&frame.scenario) as usize, frame.text().clone());
         use_effect_with(run, move |(scenario, running)| {
-            let last = opened.borrow_mut().replace(*scenario);
-            if last == Some(*scenario) || keeps_draft {
-                // An action or the form changed the running source, so save the draft under its key too.
-                if let Some(draft) = &*draft {
-                    drafts::keep(running, Some(&draft.text));
-                }
-                return;
+            let last = opened.replace(Some((*scenario, document, Rc::clone(running))));
+            if last.as_ref().is_some_and(|(last, ..)| last == scenario) || keeps_draft {
+                // An action or the form has changed the running source, and the draft must not undo that.
+                let Some(Draft { text: old }) = &*draft else { return };
+                let original = last.filter(|(_, last, _)| *last == document).map(|(.., text)| text);
+                let merged = original.map(|original| merge(&original, running, old).into());
+                let text: Rc<str> = merged.unwrap_or_else(|| Rc::clone(old));
+
+                let new = Some(&*text).filter(|text| **text != **running);
+                drafts::keep(running, new);
+                drafts::record(drafts::Change::Edit, Some(old), new);
+                return draft.set(new.map(|text| Draft { text: text.into() }));
             }
             drafts::migrate(&lesson.id, &lesson.text);
             draft.set(drafts::kept(running).map(|text| Draft { text: text.into() }));

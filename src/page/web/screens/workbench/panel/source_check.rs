@@ -54,7 +54,7 @@ struct Check {
 impl Check {
     fn new(text: Rc<str>, program: Program, open: &Scenario, locale: Locale) -> Self {
         Self {
-            lesson: open.lesson_text().filter(|lesson| *lesson != text),
+            lesson: Some(open.lesson_text()).filter(|lesson| *lesson != text),
             session: Session::new(program.seed, program.model.clone(), program.journal()),
             phase: Phase::Run,
             verdicts: Vec::new(),

@@ -79,7 +79,10 @@ pub(super) fn ImportDialog(Props { locale, given, onchange, onopen }: &Props) ->
         let (change, searched) = (Rc::clone(&change), searched.setter());
         let onitem = Callback::from(move |item: Rc<Item>| {
             change(&|given| {
-                given.items.retain(|other| other.name != item.name);
+                // Files from different folders can have one name.
+                given.items.retain(|old| {
+                    old.name != item.name || old.sources.is_ok() && old.sources != item.sources
+                });
                 given.items.push(Rc::clone(&item));
             });
         });
@@ -113,15 +116,20 @@ pub(super) fn ImportDialog(Props { locale, given, onchange, onopen }: &Props) ->
             picker.cast::<HtmlInputElement>().into_iter().for_each(|input| input.click())
         }
     };
-    let item = |item: &Rc<Item>| {
-        let (change, removed) = (Rc::clone(&change), item.name.clone());
+    let item = |(index, item): (usize, &Rc<Item>)| {
+        let name = match given.items[..index].iter().filter(|other| other.name == item.name).count()
+        {
+            0 => item.name.clone(),
+            namesakes => format!("{} ({})", item.name, namesakes + 1),
+        };
+        let (change, removed) = (Rc::clone(&change), Rc::clone(item));
         let onclick =
-            move |_: MouseEvent| change(&|given| given.items.retain(|item| item.name != removed));
+            move |_: MouseEvent| change(&|given| given.items.retain(|item| *item != removed));
         let count = item.sources.as_ref().ok().filter(|_| item.is_folder).map(Vec::len);
-        let label = count.map_or(item.name.clone(), |count| text.folder(&item.name, count));
+        let label = count.map_or(name.clone(), |count| text.folder(&name, count));
         html! {
-            <li key={format!("item {}", item.name)}>
-                <button class="button small" aria-label={text.remove(&item.name)} {onclick}><span>{ label }</span>{ sized(Icon::Cross, 14) }</button>
+            <li key={format!("item {name}")}>
+                <button class="button small" aria-label={text.remove(&name)} {onclick}><span>{ label }</span>{ sized(Icon::Cross, 14) }</button>
                 if let Err(error) = &item.sources { <p class="setup-error" role="alert">{ prose(error) }</p> }
             </li>
         }
@@ -184,7 +192,7 @@ pub(super) fn ImportDialog(Props { locale, given, onchange, onopen }: &Props) ->
                     <ul class="setup-buttons">
                         <li key="folder"><button class="button small" onclick={choose(&folder_picker)}>{ sized(Icon::Plus, 14) }{ text.add_folder() }</button></li>
                         <li key="files"><button class="button small" onclick={choose(&file_picker)}>{ sized(Icon::Plus, 14) }{ text.add_files() }</button></li>
-                        { for given.items.iter().map(item) }
+                        { for given.items.iter().enumerate().map(item) }
                     </ul>
                     <input ref={file_picker} type="file" multiple=true hidden=true onchange={onfiles.clone()} data-testid="import-files" />
                     <input ref={folder_picker} type="file" webkitdirectory=true hidden=true onchange={onfiles} data-testid="import-folder" />
