@@ -48,11 +48,8 @@ impl App {
 
         let stops = playing != self.play.is_playing();
         let started = self.advance_startup();
-        // The frame in which a seek arrives renders the whole page, and has no time for a report.
-        let is_reported = !was_seeking && self.update_playground();
-        if was_seeking {
-            self.request_frame();
-        }
+        self.slices.was_seeking = was_seeking;
+        let is_reported = self.update_playground();
         let step = self.play.scenario().step_at(self.play.caption_ms());
         let is_new_step = advances && self.frame.step != step || changes.has_new_scene;
         let turn = if stops || sliced || started || is_reported || is_new_step {

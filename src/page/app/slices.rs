@@ -29,6 +29,9 @@ const PROGRESS_MS: f64 = 200.0;
 pub(super) struct Slices {
     /// Messages that need the position at which the pending seek arrives.
     waiting: Vec<Msg>,
+    /// Whether the last animation frame began with a pending seek. The one in which that arrives
+    /// renders the whole page, and has no time for a report.
+    pub(super) was_seeking: bool,
     divergence: Option<DivergenceSearch>,
     /// Real time at which the current search began.
     search_began_ms: Option<f64>,

@@ -362,6 +362,10 @@ impl Experiment {
         self.asked.1.as_ref()
     }
 
+    pub(crate) fn prepare(&mut self, present: &Present<'_>) {
+        self.setup.get(present);
+    }
+
     /// Reports on the present. Replays are simulated until they have caught up or `is_late`.
     pub(crate) fn report(&mut self, present: &Present<'_>, is_late: &dyn Fn() -> bool) -> Report {
         let (run, now_ms) = (&present.run, present.run.now_ms());

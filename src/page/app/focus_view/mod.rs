@@ -221,6 +221,11 @@ impl App {
         }
         let Some(code) = self.chunk.code else { return false };
 
+        if self.slices.was_seeking {
+            self.request_frame();
+            return false;
+        }
+
         let has_new_verdict = (code.follow_exercise)(self);
         self.shows_sentence() && (code.follow_playground)(self) || has_new_verdict
     }

@@ -25,6 +25,8 @@ pub(crate) struct Controller {
     pub error: Option<String>,
     pub experiment: Experiment,
     commentary: Commentary,
+    /// Whether the work before the first report is done.
+    is_prepared: bool,
     /// The run and time to which Reset returns.
     start: Version,
     /// The same for the scenario on the other side of a ready question.
@@ -55,6 +57,7 @@ impl Controller {
             error: None,
             experiment: Experiment::new(&start.text),
             commentary: Commentary::default(),
+            is_prepared: false,
             known_text: Rc::clone(&start.text),
             start,
             other_start: None,

@@ -5,8 +5,9 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::Ms;
 
 use super::{Controller, Player};
+use crate::base::slice::SLICE_MS;
 use crate::diagram::scene::PlaygroundCue;
-use crate::playground::{Report, Why};
+use crate::playground::{Experiment, Report, Why};
 
 /// A ready question shows the start of a wait for this long, and skips the rest if that is long.
 const SEEN_WAIT_MS: Ms = 2_000;
@@ -103,6 +104,15 @@ impl Controller {
         if player.is_seeking() || is_current || !self.commentary.is_due(player, viewpoint, real_ms)
         {
             return Redraw::Nothing;
+        }
+
+        // The first report needs the settings and the index of the facts, which can take a frame.
+        if !std::mem::replace(&mut self.is_prepared, true) {
+            let slice = player.slice(SLICE_MS);
+            self.with_present(player, Experiment::prepare);
+            if slice.is_over() {
+                return Redraw::Nothing;
+            }
         }
 
         let last = Rc::clone(self.report());

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockstep_analysis::explain::{
     About, Amount, Explanation, Headline, Reason, Run, ValueName, why,
 };
-use lockstep_sim::base::ids::{GroupId, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::diagram::hue;
 use lockstep_view::lifecycle::Lifecycle;
@@ -24,11 +24,12 @@ use crate::app::msg::PanelMsg;
 use crate::app::msg::{Msg, Tab};
 use crate::base::message::MessageState;
 use crate::diagram::lifecycle_text::LifecycleText;
+use crate::i18n::Locale;
 use crate::i18n::clock;
 use crate::i18n::explain::RuleText;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
-use crate::run::data::RunData;
+use crate::run::data::{RunData, RunHandle};
 use crate::web::context::use_focus_view;
 use crate::web::context::use_playground;
 use crate::web::diagram::LifecycleStrip;
@@ -37,11 +38,15 @@ use crate::web::screens::workbench::verdicts::violations;
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::token::{Face, Hue, size};
 
+/// The notes of the last explanation, which read the whole run, and the state that they describe.
+type Notes = Option<((RunHandle, u32, u32, Ms, About, Locale), Vec<String>)>;
+
 #[component]
 pub(super) fn WhyTab(Props { frame, on }: &Props) -> Html {
     let stop = use_focus_view().stop;
     let playground = use_playground().filter(|_| frame.side.is_none());
     let seen = use_mut_ref(FieldHistory::default);
+    let notes = use_mut_ref(Notes::default);
     let shows_states = use_state_eq(|| false);
     let at_rest = use_mut_ref(|| None::<Html>);
 
@@ -66,7 +71,14 @@ pub(super) fn WhyTab(Props { frame, on }: &Props) -> Html {
             .or_else(implied)
             .filter(|one| one.is_in(frame.core.read().session.world()));
         let body = match subject {
-            Some(subject) => explain(frame, subject, &shows_states, &mut seen.borrow_mut(), on),
+            Some(subject) => explain(
+                frame,
+                subject,
+                &shows_states,
+                &mut seen.borrow_mut(),
+                &mut notes.borrow_mut(),
+                on,
+            ),
             None => nothing(frame),
         };
         html! { <><div class="why-violations">{ violations(frame, on) }</div>{ body }</> }
@@ -98,6 +110,7 @@ fn explain(
     subject: Subject,
     shows_states: &UseStateHandle<bool>,
     seen: &mut FieldHistory,
+    notes: &mut Notes,
     on: &Callback<Msg>,
 ) -> Html {
     let core = frame.core.read();
@@ -119,7 +132,17 @@ fn explain(
     let text = WorkbenchText(frame.locale);
     let speaker = Speaker { world: &world, locale: frame.locale };
     let labelled = |text: &str| frame.scenario.with_labels(text, frame.locale);
-    let notes = speaker.notes(&core.session, &run, &explanation);
+    let key = (
+        frame.core.clone(),
+        frame.generation,
+        frame.event,
+        frame.now_ms,
+        explanation.about,
+        frame.locale,
+    );
+    notes.take_if(|(known, _)| *known != key);
+    let (_, notes) =
+        notes.get_or_insert_with(|| (key, speaker.notes(&core.session, &run, &explanation)));
     let collateral = speaker.collateral(&explanation.collateral);
     let lifecycle = lifecycle(frame, &run, explanation.about, shows_states, on);
     drop(index);
