@@ -49,7 +49,6 @@ crate::catalogue! {
         receive_call = "Receive call", "receive 调用";
         nothing_yet = "nothing yet", "尚无消息";
         no_messages = "no messages", "返回为空";
-        time_left = "left", "后到期";
         timer_wheel = "Timer wheel", "时间轮";
     }
     with {

@@ -21,6 +21,8 @@ crate::catalogue! {
         concurrent = "Concurrent", "并发消费";
         crash = "Crash", "崩溃";
         restart = "Restart", "重启";
+        behaviour = "Result of the listener", "监听器的处理结果";
+        succeed = "Succeed", "成功";
         fail_once = "Fail once", "失败一次";
         fail_always = "Fail always", "一直失败";
         slow = "Slow", "变慢";
@@ -41,7 +43,6 @@ crate::catalogue! {
     with {
         producer(name: &str) = "Producer {name}", "生产者 {name}";
         settings_of(name: &str) = "Settings of {name}", "{name} 的设置";
-        skipped(time: &str) = "{time} skipped", "已跳过 {time}";
         delay(time: &str) = "Delay {time}", "延迟 {time}";
         rate(per_second: u32) = "{per_second} a second", "每秒 {per_second} 条";
         lesson(title: &str) = "Lesson: {title}", "课程：{title}";

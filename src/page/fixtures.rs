@@ -90,7 +90,7 @@ impl Page {
             Effect::Address { at_ms, .. } => Some(at_ms),
             _ => None,
         });
-        self.seek(shown_ms.fold(used_ms, Ms::max));
+        self.seek(shown_ms.fold(used_ms.max(self.now_ms()), Ms::max));
 
         self.controller.error.take().is_none()
     }

@@ -45,7 +45,7 @@ for (const [position, locale] of ['en-US', 'zh-CN'].entries()) {
               await page.setViewportSize({ width, height });
               await frames(page);
               await expect.configure({ soft: true }).poll(() => overlaps(page), `${id}, beat ${beat}, ${width} wide`).toEqual([]);
-              const stage = await page.locator('.diagram-scroll').evaluate((scroll) => scroll.clientHeight);
+              const stage = await page.locator('.diagram-scroll').evaluate((scroll) => scroll.offsetHeight);
               // A time chart takes the room that it needs.
               if ((await page.locator('.with-chart').count()) === 0) (heights[width] ??= new Set()).add(stage);
             }

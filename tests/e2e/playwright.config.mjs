@@ -14,7 +14,7 @@ const SHARED = [
   'lesson/questions', 'lesson/sizes', 'overlaps', 'panels', 'pictures', 'playground/challenges', 'playground/code',
   'playground/controls', 'playground/fixes', 'playground/sizes', 'playing', 'reaching', 'results/fault-search', 'room',
   'lesson/luck', 'lesson/navigation', 'teaching/clicker', 'workbench/lesson-questions', 'second-stack', 'setup/apply', 'setup/engineer-tasks', 'showing', 'site/header', 'teaching/handout', 'teaching/slide-picker',
-  'teaching/workbench-slides', 'timeline', 'violation', 'vocabulary', 'workbench/completion', 'workbench/editor-input',
+  'teaching/workbench-slides', 'timeline', 'violation', 'vocabulary', 'window-sizes', 'workbench/completion', 'workbench/editor-input',
   'workbench/lifecycle', 'workbench/long-work', 'workbench/lookup', 'workbench/one-player',
   'workbench/selection-fields', 'workbench/step-views', 'workbench/stop-at',
 ].map((name) => `**/e2e/${name}.spec.mjs`);

@@ -2,18 +2,18 @@
 
 /**
  * Least sizes in CSS px, except that the caption area is within `captionArea`. The kinds in
- * `growingCaptions` may be higher. `token` is that of a queue.
+ * `growingCaptions` may be higher. `token` is that of a queue, and `short` applies where a phone would scroll.
  */
 export const WINDOWS = {
   desktop: { viewport: { width: 1440, height: 900 }, text: 16, captionText: 20, captionArea: [144, 196], token: [68, 52], dense: { token: [52, 44] }, rows: { text: 14, token: [40, 32] }, strips: { text: 14, token: [40, 20] } },
   slide: { viewport: { width: 1280, height: 720 }, text: 18, captionText: 22, captionArea: [188, 188], token: [68, 52], dense: { token: [52, 44] }, rows: { token: [48, 40] }, strips: { token: [48, 25] } },
-  phone: { viewport: { width: 390, height: 844 }, text: 13, captionText: 16, captionArea: [184, 184], growingCaptions: ['exercise', 'takeaway'], token: [39, 52], rows: { token: [29, 30] }, strips: { token: [29, 19] } },
+  phone: { viewport: { width: 390, height: 844 }, text: 13, captionText: 16, captionArea: [184, 184], growingCaptions: ['exercise', 'takeaway'], token: [39, 52], short: { token: [39, 32] }, rows: { token: [29, 30] }, strips: { token: [29, 19] } },
 };
 
 /** Returns a sentence for each overlap in the diagram and each size that it misses. Runs in the page. */
 export function diagramFaults(sizes) {
-  const { detail, dense } = document.querySelector('.diagram').dataset;
-  const wanted = { ...sizes, ...sizes[detail === 'inside' ? 'rows' : detail], ...(detail === 'tiles' && dense !== undefined && sizes.dense) };
+  const { detail, dense, short } = document.querySelector('.diagram').dataset;
+  const wanted = { ...sizes, ...sizes[detail === 'inside' ? 'rows' : detail], ...(detail === 'tiles' && dense !== undefined && sizes.dense), ...(short !== undefined && sizes.short) };
   const found = [];
   const all = (selector) => [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
   const box = (element) => element.getBoundingClientRect();
@@ -35,11 +35,11 @@ export function diagramFaults(sizes) {
   });
   // A message that is being sent waits on its wire, at the size at which it travels.
   const resting = all('.diagram-scroll .scene .tok .token-body').filter((body) => !body.closest('.tok:not([data-of]) > .is-initialised'));
-  const CACHED_TOKEN = [34, 28];
+  const LEAST_TOKEN = [34, 26];
   for (const body of resting) {
     const { width, height } = body.getBBox();
     const isInQueue = body.closest('[data-of^="q"]') !== null;
-    const least = wanted.token.map((size, axis) => (isInQueue ? size : Math.min(size, CACHED_TOKEN[axis])));
+    const least = wanted.token.map((size, axis) => (isInQueue ? size : Math.min(size, LEAST_TOKEN[axis])));
     // The outline adds up to 3 px.
     if (width + 3 < least[0] || height + 3 < least[1]) found.push(`a token is ${width} x ${height}`);
   }

@@ -15,6 +15,7 @@ pub mod log;
 mod log_pop;
 pub mod log_search;
 pub mod pool;
+pub mod resize;
 pub mod scheduled;
 pub mod sequence;
 #[cfg(test)]

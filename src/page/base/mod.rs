@@ -13,3 +13,4 @@ pub(crate) mod render_schedule;
 pub(crate) mod slice;
 pub(crate) mod storage;
 pub(crate) mod subject_name;
+pub(crate) mod time_axis;

@@ -80,7 +80,9 @@ catalogue! {
     with {
         timer_checks_head(label: &str) = "timer checks {label}", "定时任务检查 {label}";
         checks(label: &str) = "checks {label}", "检查 {label}";
-        after_delay(delay: &str) = "after {delay}", "{delay} 后";
+        due(time: &str) = "due {time}", "{time} 到期";
+        delay_queue(id: u8) = "queue {id}", "队列 {id}";
+        was_in(queue: &str) = "was {queue}", "原为 {queue}";
         own_offset(offset: i64) = "own offset {offset}", "自己的位点 {offset}";
         locked_by(consumer: &str) = "locked by {consumer}", "仍被 {consumer} 锁定";
         ordered(kind: &str) = "ordered {kind}", "顺序 {kind}";

@@ -1,7 +1,5 @@
 //! The playground at normal speed without traffic, where whatever happens plays as a passage.
 
-use std::ops::Range;
-
 use lockstep_sim::base::ids::Ms;
 
 use super::passage::{End, Playing};
@@ -29,16 +27,15 @@ pub(super) struct Interruption {
 }
 
 impl Player {
-    /// Fast-forwards to a time, and plays on. Returns the time that is passed over.
-    pub(crate) fn skip_to(&mut self, until_ms: Ms) -> Range<Ms> {
-        let skipped = self.now()..(until_ms - LEAD_IN_MS).max(self.now());
+    /// Fast-forwards to a time, and plays on.
+    pub(crate) fn skip_to(&mut self, until_ms: Ms) {
+        let lead_in_ms = (until_ms - LEAD_IN_MS).max(self.now());
         let interruption = self.interrupt();
         if !self.play_on(interruption, until_ms) {
-            self.seek_time(skipped.end);
+            self.seek_time(lead_in_ms);
         }
 
         self.resume();
-        skipped
     }
 
     /// Takes the current passage out of playback, for [`Self::play_on`].

@@ -16,7 +16,7 @@ use lockstep_view::actions::Draft;
 
 use super::controls::TRAFFIC_GROUPS;
 use super::orders::Orders;
-use super::{Allowed, Clients, Concern, Order, clients};
+use super::{Allowed, Clients, Concern, Order, Retention, clients};
 
 /// The steppers end at these values. Setup allows more.
 pub(crate) const MAX_QUEUES: u16 = 16;
@@ -46,6 +46,8 @@ pub(crate) struct Board {
     pub listener: Option<ListenerKind>,
     /// `None` if the scenario mixes them.
     pub clients: Option<Clients>,
+    /// Whether "Let retention pass" is offered.
+    pub can_expire: bool,
     /// The problem that the sentence reports.
     pub concern: Option<Concern>,
 }
@@ -71,6 +73,9 @@ impl Board {
             let count = traffic.as_ref().map_or(TRAFFIC_GROUPS, |(_, traffic)| traffic.groups);
             (count > 0 && clients::routes_by_key(selector)).then_some(count as usize)
         });
+
+        let is_quiet = traffic.as_ref().is_none_or(|(_, traffic)| traffic.per_second == 0);
+        let can_expire = allowed.is_all() && is_quiet && Retention::of(world).is_some();
 
         let mut orders = if draft.is_some() { Orders::of(run) } else { Orders::default() };
         if !allowed.has(PlaygroundControl::Send) {
@@ -101,6 +106,7 @@ impl Board {
             listener: delivery(world, group)
                 .filter(|_| has_listener && allowed.has(PlaygroundControl::Listener)),
             clients: setup.and_then(Clients::of),
+            can_expire,
             concern: None,
             allowed,
         }

@@ -74,6 +74,9 @@ impl Card {
         match target {
             ActionTarget::Subject(Subject::Producer(id)) => card.add_sends(run, board, id),
             ActionTarget::Subject(Subject::Client(id)) => card.add_tag_filter(run, id),
+            ActionTarget::Broker(_) if board.can_expire => {
+                card.common.actions.push(Control::LetRetentionPass)
+            }
             _ => {}
         }
         card

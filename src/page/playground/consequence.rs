@@ -93,6 +93,10 @@ pub(super) enum Consequence {
         queue: MessageQueue,
         at_ms: Ms,
     },
+    /// Retention has deleted messages that the baseline still stores.
+    Deleted {
+        messages: Vec<MsgId>,
+    },
     OtherConsumer {
         msg: MsgId,
         client: ClientId,
@@ -165,7 +169,7 @@ impl Consequence {
             Self::TakenOver { .. } => 12,
             Self::LockHeld { .. } => 13,
             Self::Avoided { .. } => 14,
-            Self::Idle { .. } => 15,
+            Self::Idle { .. } | Self::Deleted { .. } => 15,
             Self::Totals { .. } => 16,
             Self::Released { .. } => 17,
             Self::OtherConsumer { .. } => 18,

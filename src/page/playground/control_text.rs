@@ -29,6 +29,7 @@ catalogue! {
         remove_action = "Remove", "删除";
         action_is_needed = "A later action depends on this one. Move or remove that action first.", "后面的操作依赖这个操作。请先移动或删除那个操作。";
         client_switch = "Client version", "客户端版本";
+        let_retention_pass = "Let retention pass", "快进到保留期结束";
         more = "More actions and settings", "更多操作和设置";
         send_form = "Send with a tag or key…", "带 Tag 或 Key 发送…";
         future_replaced = "This action replaced your later ones.", "这个操作替换了你之后的操作。";

@@ -19,6 +19,7 @@ use lockstep_view::actions::{ActionCategory, ActionTarget, Draft, available_acti
 
 use super::actions::{Script, source_with};
 use super::fix::Fix;
+use super::tuning::with_constant;
 use super::{Addition, Clients, Conversion, SendStyle, board, orders};
 use super::{Mark, Revision};
 use super::{Replay, STEP_TIMES, Tuning, is_shop};
@@ -63,6 +64,8 @@ pub(crate) enum Control {
     /// Turns a behaviour of the listener on or off for one message.
     Toggle(MsgId, Behaviour),
     Tune(Tuning, Ms),
+    /// Shortens the retention, and skips to the deletion of the stored messages.
+    LetRetentionPass,
     /// Replays the run with a remedy.
     Fix(Rc<Fix>),
     /// Replays the run with a variation that breaks its order.
@@ -106,6 +109,7 @@ pub(super) enum Change {
     Setting { key: SetupKey, old: String, new: String },
     Behaviour { label: Label, behaviour: Behaviour, is_on: bool },
     TrafficStopped,
+    Retention,
     Tuning(Tuning, Ms),
     Fix(Rc<Fix>),
     Variation(Rc<Variation>),
@@ -181,9 +185,11 @@ impl Situation<'_> {
                 ));
             }
             Control::Tune(tuning, value_ms) => {
-                let text = tuning.apply(self.text, *value_ms).ok_or(SetupError::NotFound)?;
+                let text =
+                    with_constant(self.text, tuning.name, *value_ms).ok_or(SetupError::NotFound)?;
                 return Ok((Edit::Rewrite(text), Some(Change::Tuning(*tuning, *value_ms))));
             }
+            Control::LetRetentionPass => return self.let_retention_pass(),
             Control::Toggle(msg, behaviour) => return self.toggle(*msg, *behaviour),
         };
         Ok((Edit::Act(commands.ok_or(SetupError::NotFound)?), None))
@@ -368,6 +374,14 @@ impl Behaviour {
             Self::FailOnce | Self::FailAlways => PlaygroundControl::Fail,
             Self::Slow => PlaygroundControl::Slow,
         }
+    }
+
+    /// Returns the behaviours to toggle, so that only `chosen` remains of the `active` ones.
+    pub(crate) fn toggles(active: &[Self], chosen: Option<Self>) -> Vec<Self> {
+        // One way to fail replaces the other.
+        let is_replaced = |one: &Self| chosen.is_some_and(|own| own.control() == one.control());
+        let others = active.iter().copied().filter(|one| !is_replaced(one));
+        others.chain(chosen.filter(|own| !active.contains(own))).collect()
     }
 
     /// Whether the listener rules give a message this behaviour.

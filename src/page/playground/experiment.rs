@@ -1,6 +1,7 @@
 //! The state of the playground beside its run: which commands are the user's, and what was changed
 //! last.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_analysis::explain::Run;
@@ -15,12 +16,14 @@ use super::challenge::authorship::Authorship;
 use super::challenge::outlook::{Attempts, Outlook};
 use super::controls::{Change, Situation};
 use super::fix::{self, Fix, TriedFix};
+use super::idle::IdleWatch;
 use super::luck::{self, LuckWatch};
 use super::sentence::{LastChange, Narrator, Without};
 use super::{
     Allowed, Asked, Board, Concern, Control, Counters, EarlierRow, Edit, GoalState, Headline,
     Observed, Replay, Why, board, skip,
 };
+use crate::base::time_axis::idle_ms;
 use crate::i18n::Locale;
 use crate::lesson::luck::{Doubt, OrderMarks, Variation};
 use crate::lesson::scenario::Scenario;
@@ -44,6 +47,7 @@ pub(crate) struct Experiment {
     attempts: Attempts,
     pub authorship: Authorship,
     luck: LuckWatch,
+    idle: IdleWatch,
     /// The last source that was looked at, and the ready question that it is.
     asked: (Rc<str>, Option<Asked>),
     pub(super) narrator: Narrator,
@@ -143,6 +147,8 @@ pub(crate) struct Report {
     pub wait_until_ms: Option<Ms>,
     pub marks: Vec<Mark>,
     pub timeline_ms: Ms,
+    /// The idle periods that the timeline leaves out.
+    pub breaks: Vec<Range<Ms>>,
 }
 
 impl Report {
@@ -203,6 +209,7 @@ impl Experiment {
             wait: None,
             attempts,
             luck: LuckWatch::default(),
+            idle: IdleWatch::default(),
             asked: Default::default(),
             narrator: Narrator::default(),
         }
@@ -373,7 +380,8 @@ impl Experiment {
         let actions = self.script.actions(journal);
         self.is_replaying = self.kept_until_ms(run) > now_ms;
         let marks = marks(present, &actions);
-        let end_ms = marks.last().map_or(0, |last| last.at_ms).max(now_ms) + 2_000;
+        let (breaks, last_ms) = self.idle.periods(present, &marks);
+        let busy_ms = last_ms + 2_000 - idle_ms(&breaks);
         let mut lengths = std::iter::successors(Some(SHORTEST_TIMELINE_MS), |ms| ms.checked_mul(2));
         let mut report = Report {
             board: self.board(present),
@@ -382,7 +390,8 @@ impl Experiment {
             is_aided: !self.authorship.is_own(&present.text),
             counters: Counters::of(run),
             wait_until_ms: self.wait_until_ms(present).filter(|ms| ms - now_ms >= MIN_WAIT_MS),
-            timeline_ms: lengths.find(|ms| *ms >= end_ms).unwrap_or(end_ms),
+            timeline_ms: lengths.find(|ms| *ms >= busy_ms).unwrap_or(busy_ms) + idle_ms(&breaks),
+            breaks,
             marks,
             ..Report::default()
         };

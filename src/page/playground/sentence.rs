@@ -14,6 +14,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::nodes::proxy::validate::type_name;
 use lockstep_sim::processed::{Entry, Mark};
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
+use lockstep_view::resize::resized_keys;
 
 use super::ControlText;
 use super::Present;
@@ -109,6 +110,7 @@ impl<'a> Writer<'a> {
                 &text.setting(ControlText(text.0).tuning(*tuning), &span(*value_ms)),
             ),
             Change::TrafficStopped => text.traffic_stopped().to_owned(),
+            Change::Retention => self.words.retention_passed(),
         }
     }
 
@@ -118,7 +120,7 @@ impl<'a> Writer<'a> {
             Change::Setting { key: key @ SetupKey::Listener, old, .. } => {
                 Some(self.text.before_with(&self.setting(*key, old)))
             }
-            Change::Action(_) | Change::TrafficStopped => None,
+            Change::Action(_) | Change::TrafficStopped | Change::Retention => None,
             _ => Some(self.text.before().to_owned()),
         }
     }
@@ -184,6 +186,18 @@ impl<'a> Writer<'a> {
         Some(self.words.processed_without(&self.speaker.msg(next)))
     }
 
+    /// Counts the keys that the last resize has moved, unless it has left that of `msg` in its queue.
+    fn moved_keys(&self, msg: Option<MsgId>) -> Option<String> {
+        let world = &self.run.world;
+        let keys = resized_keys(world, self.run.session.journal());
+        let moved = keys.iter().filter(|key| key.has_moved());
+
+        let is_moved =
+            |msg| moved.clone().any(|key| key.series == world.shared.message(msg).series);
+        let is_relevant = !keys.is_empty() && msg.is_none_or(is_moved);
+        is_relevant.then(|| self.words.keys_moved(moved.count(), keys.len()))
+    }
+
     /// Names a setting that decides how a problem continues.
     fn setting_at_work(&self, claim: &Claim) -> Option<String> {
         let shared = &self.run.world.shared;
@@ -192,6 +206,9 @@ impl<'a> Writer<'a> {
                 let limit = shared.group(claim.group?).effective_max_reconsume_times();
                 (limit == i32::MAX).then(|| self.words.no_retry_limit())
             }
+            Consequence::Stalled {
+                reason: Reason::Scheduled { bound: Bound::Queue, .. }, ..
+            } => Some(self.words.timer_checks_head()),
             Consequence::SendFailed { msg, failure: SendFailure::BrokerUnknown, .. } => {
                 let route = shared.name_server.route(&shared.names, shared.message(msg).topic);
                 route.order.map(|_| self.words.route_is_pinned())
@@ -320,7 +337,17 @@ impl<'a> Writer<'a> {
             }
             Consequence::Rerouted { msg, queue, previous, previous_queue } => {
                 let (queue, other) = (queue_name(*queue), queue_name(*previous_queue));
-                ("rerouted", text.rerouted(&label(msg), &queue, &label(previous), &other))
+                let sentence = match self.moved_keys(Some(*msg)) {
+                    Some(count) => self.words.rerouted_by_resize(
+                        &label(msg),
+                        &queue,
+                        &label(previous),
+                        &other,
+                        &count,
+                    ),
+                    None => text.rerouted(&label(msg), &queue, &label(previous), &other),
+                };
+                ("rerouted", sentence)
             }
             Consequence::Stalled { messages, reason } => {
                 ("stalled", self.stall(messages, reason, group))
@@ -364,6 +391,9 @@ impl<'a> Writer<'a> {
             Consequence::Released { msg, queue, .. } => {
                 ("released", text.released(&label(msg), &queue_name(*queue)))
             }
+            Consequence::Deleted { messages } => {
+                ("deleted", self.words.deleted(&self.messages(messages)))
+            }
             Consequence::OtherConsumer { msg, client, instead_of } => {
                 let other = self.name(instead_of);
                 ("other-consumer", text.other_consumer(self.client(*client), &label(msg), other))
@@ -386,10 +416,11 @@ impl<'a> Writer<'a> {
             Consequence::Shifted { msg, later_ms } => {
                 ("sooner", text.sooner(&label(msg), &left(-later_ms)))
             }
-            Consequence::RouteUpdated { producer, queues, .. } => (
-                "route-updated",
-                self.words.route_updated(self.name(speaker.producer(*producer)), *queues),
-            ),
+            Consequence::RouteUpdated { producer, queues, .. } => {
+                let updated =
+                    self.words.route_updated(self.name(speaker.producer(*producer)), *queues);
+                ("route-updated", self.join([updated].into_iter().chain(self.moved_keys(None))))
+            }
             Consequence::Assigned { client, queue } => {
                 ("assigned", text.assigned(&queue_name(*queue), self.client(*client)))
             }

@@ -40,17 +40,22 @@ fn next_ms(session: &Session, is_wanted: impl Fn(&World, &Fact) -> bool) -> Opti
     None
 }
 
-fn is_change(world: &World, fact: &Fact) -> bool {
+/// `world` may be earlier than the fact.
+pub(super) fn is_change(world: &World, fact: &Fact) -> bool {
     match *fact {
         Fact::HandlingStarted { attempt, .. } => attempt <= 1,
         Fact::HandlingEnded { outcome, .. } => !is_failure(outcome),
         Fact::MessageStored { kind, .. } => kind != StoredKind::Retry,
         Fact::QueueAdded { queue, .. }
         | Fact::LockGranted { queue, how: GrantKind::Expired { .. }, .. } => {
-            world.shared.names.topics[queue.topic.index()].usage == TopicUse::User
+            let topic = world.shared.names.topics.get(queue.topic.index());
+            topic.is_some_and(|topic| topic.usage == TopicUse::User)
         }
         Fact::RouteChanged { party, .. } => matches!(party, Party::Producer(_)),
-        Fact::CommandApplied { .. } | Fact::DeadLettered { .. } | Fact::SendFailed { .. } => true,
+        Fact::CommandApplied { .. }
+        | Fact::MessageDeleted { .. }
+        | Fact::DeadLettered { .. }
+        | Fact::SendFailed { .. } => true,
         _ => false,
     }
 }

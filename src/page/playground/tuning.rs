@@ -104,33 +104,28 @@ impl Tuning {
             |one: &Self| Some((*one, world.shared.model.constant(one.name).filter(|ms| *ms >= 0)?));
         constants.iter().filter_map(with_value).collect()
     }
+}
 
-    /// Returns a source in which all nodes have this value from the start.
-    pub(super) fn apply(self, text: &str, value_ms: Ms) -> Option<String> {
-        let mut replaced = Vec::new();
-        for (index, (_, mut command)) in (0..).zip(load(text).ok()?.journal()) {
-            match &mut command {
-                Command::SetConstant { name, value } if name == self.name => *value = value_ms,
-                Command::Pop(PopCommand::Start {
-                    kind: GrpcKind::Simple(SimpleMode::Loops { invisible_ms, .. }),
-                    ..
-                }) if self == INVISIBLE_DURATION => *invisible_ms = value_ms,
-                _ => continue,
-            }
-            replaced.push((index, command));
+/// Returns a source in which a constant has a value from the start; `None` if it has that already.
+pub(super) fn with_constant(text: &str, constant: &str, wanted: i64) -> Option<String> {
+    let mut replaced = Vec::new();
+    for (index, (_, mut command)) in (0..).zip(load(text).ok()?.journal()) {
+        match &mut command {
+            Command::SetConstant { name, value } if name == constant => *value = wanted,
+            Command::Pop(PopCommand::Start {
+                kind: GrpcKind::Simple(SimpleMode::Loops { invisible_ms, .. }),
+                ..
+            }) if constant == INVISIBLE_DURATION.name => *invisible_ms = wanted,
+            _ => continue,
         }
-
-        let change = if replaced.is_empty() {
-            Change::From {
-                at_ms: 0,
-                commands: vec![Command::SetConstant {
-                    name: self.name.to_owned(),
-                    value: value_ms,
-                }],
-            }
-        } else {
-            Change::Instead(replaced)
-        };
-        source_with_change(text, &change, 0)
+        replaced.push((index, command));
     }
+
+    let change = if replaced.is_empty() {
+        let command = Command::SetConstant { name: constant.to_owned(), value: wanted };
+        Change::From { at_ms: 0, commands: vec![command] }
+    } else {
+        Change::Instead(replaced)
+    };
+    source_with_change(text, &change, 0)
 }

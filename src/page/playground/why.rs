@@ -44,6 +44,7 @@ pub(super) fn is_explained(consequence: &Consequence) -> bool {
             | Consequence::Shifted { .. }
             | Consequence::Processed { .. }
             | Consequence::Released { .. }
+            | Consequence::Deleted { .. }
             | Consequence::RouteUpdated { .. }
             | Consequence::RoutePending
             | Consequence::Totals { .. }

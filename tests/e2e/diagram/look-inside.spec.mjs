@@ -146,12 +146,12 @@ test('closing the node of a step lasts until the next step', async ({ page }) =>
 test('a state of the lifecycle strip leads to its instant, backwards and forwards', async ({ page }) => {
   await open(page, SHOP, 12_000, '&inside=broker');
   await picture(page).locator('.tok', { hasText: 'B2' }).first().click();
-  const states = page.locator('.life-bar li b');
+  const states = page.locator('.life-strip li b');
   await expect(states).toHaveText(['initialized', 'scheduled', 'ready', 'in flight', 'acknowledged', 'deleted']);
 
   await button(page, /^scheduled/).click();
   await until(page, (now) => now.time === 4_000);
-  await expect(page.locator('.life-bar [aria-current]')).toContainText('scheduled');
+  await expect(page.locator('.life-strip [aria-current]')).toContainText('scheduled');
   await expect(picture(page)).not.toContainText('level cleared');
 
   await button(page, /^ready/).click();

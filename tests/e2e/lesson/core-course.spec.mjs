@@ -90,8 +90,6 @@ async function takeLesson(page, { id, steps, right }, number) {
   await expect(page.getByTestId('experiment')).toBeInViewport({ ratio: 1 });
   expect(await caption(page).locator('.caption-body').evaluate((body) => body.scrollHeight - body.clientHeight)).toBe(0);
   await expect(next(page)).toHaveText(number < 12 ? 'Next lesson' : 'Finish course');
-  // A sooner press is the second of a double click.
-  await page.waitForTimeout(400);
   await press(next(page));
   if (number in BREAKS) expect(seen).toContain(BREAKS[number]);
 }

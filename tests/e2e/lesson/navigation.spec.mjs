@@ -120,21 +120,21 @@ test('finishing a lesson records it as done', async ({ page }) => {
 test('a selected message shows its state, its reason and its actions', async ({ page }) => {
   await openAt(page, POISON, 'b=6');
   await diagram(page).locator('.tok[data-of^="q"]', { hasText: 'B2' }).click();
-  const details = page.locator('.details');
+  const details = page.locator('.selection-bar');
   await expect(details.locator('[aria-current] b')).toHaveText('blocked');
   await expect(details.getByTestId('why')).toContainText('A2');
   await page.keyboard.press('Escape');
   await expect(details).toHaveCount(0);
   await page.locator('.diagram-scroll').focus();
   await page.keyboard.press('ArrowDown');
-  await expect(details.getByRole('heading')).toContainText('q0');
+  await expect(details).toHaveAccessibleName(/q0/);
 });
 
 test('a manual action in a lesson opens the playground, which shows its consequence', { tag: '@slow' }, async ({ page }) => {
   await openAt(page, '01-1-orders-on-four-queues', 't=3600');
   const before = await state(page);
   await diagram(page).locator('.tok', { hasText: 'D1' }).first().click();
-  await page.getByRole('button', { name: 'Send D4' }).click();
+  for (const name of ['Details', 'Send D4']) await page.getByRole('button', { name }).click();
   await expect(page.getByTestId('sentence')).toContainText('D4 was processed before D2');
   await page.getByTestId('leave-playground').click();
   await expect(caption(page)).toBeVisible();

@@ -140,7 +140,7 @@ test('a click selects its message although the diagram changes while the button 
   await button(page, 'Crash c3').evaluate((crash) => crash.click());
   await expect(button(page, 'Restart c3')).toBeVisible();
   await page.mouse.up();
-  await expect(page.locator('.details h2')).toContainText('B1');
+  await expect(page.locator('.selection-text > b')).toContainText('B1');
 });
 
 /** Returns the queues, the messages with their states, and the selection that the diagram draws. */

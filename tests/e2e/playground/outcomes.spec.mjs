@@ -6,7 +6,6 @@ import { fixFrameTime } from '../frame-clock.mjs';
 import { fromMenu, share, showView } from '../header.mjs';
 import { arrived, expect, state, test, until } from '../page.mjs';
 import { half } from '../sampling.mjs';
-import { openTrack, present } from '../teaching.mjs';
 
 test.use({ welcomed: false, viewport: { width: 1440, height: 900 } });
 test.beforeEach(({ page }) => fixFrameTime(page, 40));
@@ -119,13 +118,14 @@ for (const [position, [device, viewport]] of Object.entries(DEVICES).entries()) 
           await arrived(page);
           await clickToken(page, label);
         });
+        const choose = counted((name, label) => page.getByRole('combobox', { name }).selectOption({ label }));
         const user = {
           press,
           send: (label) => press(new RegExp(`^Send ${label}`)),
-          choose: counted((name, label) => page.getByRole('combobox', { name }).selectOption({ label })),
+          choose,
           async change(label, behaviour) {
             await select(label);
-            await press(behaviour);
+            await choose('Result of the listener', behaviour);
           },
         };
         await page.goto('./');

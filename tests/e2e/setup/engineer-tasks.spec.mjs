@@ -31,6 +31,7 @@ function task(name, steps) {
       fill: counted((control, text) => control.fill(text)),
       set: counted((label, text) => field(page, label).fill(text)),
       choose: counted((label, value) => field(page, label).selectOption(value)),
+      pick: counted((control, label) => control.selectOption({ label })),
       more: (name) => press(page.getByRole('group', { name }).getByText('More', { exact: true })),
       traffic: () => press(page.getByRole('switch', { name: 'Continuous traffic' })),
       async apply() {
@@ -72,7 +73,7 @@ task('2: a poison message becomes a dead letter after three retries', async (pag
   await user.apply();
   await expect(queues(page, /A3/)).toHaveCount(1, { timeout: 30_000 });
   await user.press(token(page, 'A2'));
-  await user.press(button(card(page), 'Fail always'));
+  await user.pick(page.getByRole('combobox', { name: 'Result of the listener' }), 'Fail always');
   await user.results();
   await expect(figure(page, 'Dead letters')).toHaveText('1');
   await expect(figure(page, 'Processed')).toHaveText('2');

@@ -77,7 +77,10 @@ const STEPS = {
     await send(user, 'B2');
     await watchArrival(user, 'B2', 'c2');
     await user.click(token(page, 'B2', 'c'));
-    await pressAndSettle(user, /^(Fail once|失败一次)$/);
+    const behaviour = page.getByRole('combobox', { name: /^(Result of the listener|监听器的处理结果)$/ });
+    await user.see(behaviour);
+    await behaviour.selectOption({ index: 1 });
+    await user.settle();
     await watchArrival(user, 'B2', 'Processed');
   },
 

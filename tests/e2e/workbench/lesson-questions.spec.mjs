@@ -79,11 +79,11 @@ test('the diagram, the timeline and Why do not give away the answer', async ({ p
 
 test('a delay level does not name the next message during a question', async ({ page }) => {
   await openLesson(page, '07-1-unpaid-order-30m', 1_789_000);
-  await expect(textsOf(page, 'l16')).toHaveText([/^Level 16/, '2 messages', /^14\ss/]);
+  await expect(textsOf(page, 'l16')).toHaveText([/^14\ss left$/, 'Level 16 · 30m', '+1', 'due 30:03']);
   await expect(token(page, 'T1', 'l16')).toBeVisible();
 
   await openLesson(page, '07-1-unpaid-order-30m', 1_790_000);
-  await expect(textsOf(page, 'l16')).toHaveText([/^Level 16[^T]*$/, '2 messages', /^13\ss( left)?$/]);
+  await expect(textsOf(page, 'l16')).toHaveText([/^13\ss left$/, 'Level 16 · 30m', '+1', 'due 30:03']);
 });
 
 test('a digit answers an open question, and chooses a tab afterwards', async ({ page }) => {

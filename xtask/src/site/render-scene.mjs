@@ -22,7 +22,7 @@ document.body.innerHTML = '<div id="app"></div>';
 // The simulated DOM has no layout and no display, so sizes and frames are supplied here.
 /** @type {((time: number) => void)[]} */
 const nextFrame = [];
-Object.defineProperties(window.HTMLElement.prototype, { clientWidth: { value: width }, clientHeight: { value: height } });
+Object.defineProperties(window.HTMLElement.prototype, { clientWidth: { value: width }, offsetHeight: { value: height } });
 Object.assign(window, {
   requestAnimationFrame: (/** @type {(time: number) => void} */ callback) => nextFrame.push(callback),
   ResizeObserver: class {

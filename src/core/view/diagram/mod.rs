@@ -282,7 +282,7 @@ pub struct PortView {
     pub index: Option<u32>,
     /// Index of the target queue in [`DiagramView::queues`]; `None` for round robin.
     pub queue: Option<usize>,
-    /// Another queue that still holds messages of the group, from before the queue count changed.
+    /// Index of its queue before the last resize, if that has moved it.
     pub former: Option<usize>,
     /// Names of the producers that send through it.
     pub senders: Vec<Rc<str>>,

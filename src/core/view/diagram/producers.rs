@@ -16,6 +16,7 @@ use super::{
     TokenState, hue,
 };
 use crate::known_queues::known_queues;
+use crate::resize::resized_keys;
 
 /// Maximum number of ports; if more are needed, none is drawn.
 pub(crate) const MAX_PORTS: usize = 16;
@@ -184,34 +185,18 @@ fn route(selector: Selector, series: &MessageGroup, n: u32) -> (Rule, Option<u32
     (rule, index.and_then(|index| selected(index, n)))
 }
 
-/// Converts ports to views and sets `former` where a group has unconsumed messages in another queue.
+/// Converts ports to views, and sets `former` where the last resize has moved a message group.
 pub(super) fn former(ports: Vec<Port>, queues: &[QueueView], scene: &Scene<'_>) -> Vec<PortView> {
-    let series = |msg: MsgId| Some(scene.world.shared.message(msg).series);
-    // A queue that another current route of the group leads to is not a former queue.
-    let routes: Vec<_> = ports.iter().map(|port| (port.view.group, port.view.queue)).collect();
-    let goes_there = |group, queue: usize| {
-        routes.contains(&(group, Some(queue))) || routes.contains(&(group, None))
+    let keys = resized_keys(scene.world, scene.options.journal);
+    let position = |queue| queues.iter().position(|view| view.queue == queue);
+
+    let with_former = |Port { view, .. }| {
+        let mut moved = keys.iter().filter(|key| key.has_moved());
+        let key =
+            moved.find(|key| Some(key.series) == view.group && position(key.queue) == view.queue);
+        PortView { former: key.and_then(|key| position(key.former)), ..view }
     };
-    ports
-        .into_iter()
-        .map(|Port { mut view, .. }| {
-            let mut all = queues.iter().enumerate();
-            let former = all.find(|(index, queue)| {
-                !goes_there(view.group, *index)
-                    && view
-                        .queue
-                        .and_then(|l| queues.get(l))
-                        .is_some_and(|own| own.queue != queue.queue && !queue.retry)
-                    && view.group.is_some()
-                    && queue
-                        .slots
-                        .iter()
-                        .any(|slot| !slot.state.is_over() && series(slot.name.msg) == view.group)
-            });
-            view.former = former.map(|(index, _)| index);
-            view
-        })
-        .collect()
+    ports.into_iter().map(with_former).collect()
 }
 
 /// Whether a message is already stored, so that its send is only awaiting the response. Searches

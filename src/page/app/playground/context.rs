@@ -1,11 +1,10 @@
 //! The playground's state and requests.
 
-use std::ops::Range;
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::Ms;
 use lockstep_sim::world::subject::Subject;
 
+use crate::base::time_axis::TimeAxis;
 use crate::lesson::stops::Stop;
 use crate::playground::{Control, Notice, Question, Report, Task, Why};
 
@@ -37,15 +36,13 @@ pub(crate) struct Playground {
     pub report: Rc<Report>,
     pub why: Option<Why>,
     pub task: Option<Task>,
-    /// The stretches of time that "Skip the wait" has passed.
-    pub skipped: Vec<Range<Ms>>,
     /// The reason why the last control had no effect.
     pub error: Option<String>,
     pub notice: Option<Notice>,
     /// The stop of the lesson that the run continues.
     pub lesson_stop: Option<Stop>,
-    /// The length of the timeline: that of the report, unless the run has an end of its own.
-    pub timeline_ms: Ms,
+    /// The scale of the timeline. It is as long as the report says, unless the run has an end of its own.
+    pub axis: TimeAxis,
     pub delay_level: u8,
     /// The index of the finding for which Results has asked for remedies.
     pub finding: Option<usize>,

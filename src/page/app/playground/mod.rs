@@ -17,6 +17,7 @@ use crate::app::focus_view::context as focus_view;
 use crate::app::msg::Tab;
 use crate::app::playground::context::{Playground, Request};
 use crate::base::history::Version;
+use crate::base::time_axis::TimeAxis;
 use crate::lesson::stops::Stop;
 use crate::player::{Controller, Player, Redraw, Viewpoint};
 use crate::playground::Challenge;
@@ -194,11 +195,10 @@ impl App {
             report: Rc::clone(report),
             why: controller.why().cloned(),
             task: controller.task.clone(),
-            skipped: controller.skipped().to_vec(),
             error: controller.error.clone(),
             notice: controller.notice(&self.play).cloned(),
             lesson_stop: has_steps.then_some(lesson_stop),
-            timeline_ms,
+            axis: TimeAxis::new(report.breaks.clone(), timeline_ms),
             delay_level: playground.delay_level,
             finding: playground.finding,
         })

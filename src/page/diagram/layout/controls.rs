@@ -15,8 +15,8 @@ use crate::diagram::processed_text::ProcessedText;
 use crate::diagram::scene::{Consumer, Host, Tab, Words};
 use crate::i18n::live::LiveText;
 
-/// The part of a phone's width that the queues' stepper takes; the consumers have a longer name.
-const QUEUE_STEPPER_FRACTION: f64 = 0.47;
+/// The space below the heading of Processed.
+const HEADING_GAP: f64 = 4.0;
 const CONTROL_GAP: f64 = 8.0;
 pub(super) const POINTER_TARGET: f64 = 24.0;
 const PHONE_SWITCH_EM: f64 = 12.5;
@@ -79,8 +79,13 @@ impl Metrics {
         if self.is_vertical { self.control() } else { POINTER_TARGET }
     }
 
+    /// The space between a heading and its stepper.
+    fn heading_gap(&self) -> f64 {
+        if self.is_vertical { 3.0 } else { self.gap() }
+    }
+
     fn stepper_width(&self) -> f64 {
-        2.0 * self.control() + self.px * 1.7
+        2.0 * self.control() + self.px * if self.is_vertical { 1.3 } else { 1.7 }
     }
 }
 
@@ -125,15 +130,16 @@ impl Context<'_> {
         };
         let stepper_w = if self.allows(control) { metrics.stepper_width() } else { 0.0 };
         (picture.subject, picture.is_dim) = (None, false);
-        let room = Rect { w: band.w - stepper_w - metrics.gap(), ..band };
+        let gap = metrics.heading_gap();
+        let room = Rect { w: band.w - stepper_w - gap, ..band };
         let mut used = picture.label(room, Style::Heading, Align::Start, title);
 
         // The stepper stays in its place when the die appears.
-        if slot == Slot::Consumers && used + dice::width(metrics) <= room.w + metrics.gap() {
+        if slot == Slot::Consumers && used + dice::width(metrics) <= room.w + gap {
             self.mark_heading(picture, Link::Consumer, band, used);
-            used += dice::width(metrics) - metrics.gap() + 2.0;
+            used += dice::width(metrics) - gap + 2.0;
         }
-        band.take_left(used + metrics.gap());
+        band.take_left(used + gap);
         if self.allows(control) {
             let stepper = band.take_left(stepper_w);
             picture.anchor(Anchor::Control(slot), stepper.centred(stepper.w, metrics.control()));
@@ -141,17 +147,24 @@ impl Context<'_> {
         band
     }
 
+    pub(super) fn has_steppers(&self) -> bool {
+        self.allows(PlaygroundControl::Queues) || self.allows(PlaygroundControl::Consumers)
+    }
+
     /// Places the steppers of a phone at the top of an area, outside the flow of messages.
     pub(super) fn steppers(&self, picture: &mut Picture, area: &mut Rect) {
         let has_queues = self.allows(PlaygroundControl::Queues);
         let has_consumers = self.allows(PlaygroundControl::Consumers);
-        if !has_queues && !has_consumers {
+        if !self.has_steppers() {
             return;
         }
 
         let mut band = area.take_top(picture.metrics.control());
         if has_queues {
-            self.heading(picture, band.take_left(band.w * QUEUE_STEPPER_FRACTION), Slot::Queues);
+            // The two share the width that their names leave.
+            let [own_w, other_w] = [self.text.queues(), self.labels.consumers()]
+                .map(|name| picture.metrics.measure(Style::Heading, name));
+            self.heading(picture, band.take_left((band.w + own_w - other_w) / 2.0), Slot::Queues);
         }
         if has_consumers {
             self.heading(picture, band, Slot::Consumers);
@@ -164,7 +177,7 @@ impl Context<'_> {
     }
 
     pub(super) fn processed_heading_height(&self, metrics: Metrics) -> f64 {
-        metrics.gap()
+        HEADING_GAP
             + if self.has_switch_below(metrics) { metrics.control() } else { metrics.title() }
     }
 
@@ -173,7 +186,7 @@ impl Context<'_> {
     pub(super) fn processed_heading(&self, picture: &mut Picture, area: &mut Rect) -> Rect {
         let metrics = picture.metrics;
         let mut line = area.take_top(self.processed_heading_height(metrics));
-        line.take_bottom(metrics.gap());
+        line.take_bottom(HEADING_GAP);
 
         picture.start_decoration();
         picture.lead(&mut line, Style::Heading, ProcessedText(self.text.0).title());

@@ -1,14 +1,17 @@
 //! Text sizes, token sizes and spacing for a diagram of a given size.
 
-use super::Style;
 use super::text::width;
+use super::{Style, Viewport};
 use crate::diagram::geometry::Rect;
+use crate::diagram::scene::Cue;
 
 /// The size of the diagram area on the reference desktop. A larger area is drawn scaled up.
 const REFERENCE: (f64, f64) = (1_440.0, 648.0);
 /// The smallest area that the horizontal layout fits. A smaller one is drawn scaled down.
 const SMALLEST: (f64, f64) = (560.0, 200.0);
 const MIN_VERTICAL_HEIGHT: f64 = 300.0;
+/// A narrower area abbreviates the texts of its columns, so a lesson stacks them if it has this height.
+const PORTRAIT: (f64, f64) = (720.0, 440.0);
 /// The factors by which a slide that is too high may be scaled down. They are few, so that a
 /// drawing keeps its scale when it grows a little.
 const REDUCTIONS: [f64; 4] = [1.1, 1.25, 1.45, 1.7];
@@ -19,6 +22,8 @@ const DENSE_TOKENS: [(f64, f64); 2] = [USUAL_TOKEN, (52.0, EVENT_TOKEN_H)];
 const SMALL_TOKENS: [(f64, f64); 2] = [(44.0, EVENT_TOKEN_H), TINY_TOKEN];
 pub(super) const USUAL_TOKEN: (f64, f64) = (68.0, 52.0);
 const PHONE_TOKEN: (f64, f64) = (39.0, 52.0);
+/// The tokens of a phone that is too short for those.
+const SHORT_PHONE_TOKENS: [(f64, f64); 2] = [(39.0, EVENT_TOKEN_H), (39.0, 32.0)];
 /// The size of a token without an event: in a cache, or in an earlier outcome.
 const CACHED_TOKEN: (f64, f64) = (44.0, 32.0);
 const TINY_TOKEN: (f64, f64) = (34.0, 28.0);
@@ -26,7 +31,7 @@ const TINY_TOKEN: (f64, f64) = (34.0, 28.0);
 /// The least height of a token that shows its event.
 pub(super) const EVENT_TOKEN_H: f64 = 44.0;
 /// A long event widens a token by at most this factor.
-const MAX_WIDENING: f64 = 1.6;
+const MAX_WIDENING: f64 = 1.62;
 /// The height to which a larger token shrinks on a wire.
 const WIRE_TOKEN_H: f64 = 38.0;
 /// The font size of a laptop, and the least of a diagram that is not small.
@@ -79,8 +84,12 @@ pub(crate) fn label_px(label: &str, token: Rect, least_px: f64) -> f64 {
 
 impl Metrics {
     /// Chooses the font size for an area. The tokens are the smallest that it has room for in any case.
-    pub(super) fn new((w, h): (f64, f64), is_slide: bool, events: &[String]) -> Self {
-        let is_vertical = is_vertical((w, h));
+    pub(super) fn new(viewport: Viewport, cue: &Cue, events: &[String]) -> Self {
+        let Viewport { size: (w, h), is_slide } = viewport;
+
+        // The playground's height depends on its direction, so that cannot be a reason for it.
+        let is_portrait = w < PORTRAIT.0 && h >= PORTRAIT.1 && cue.is_lesson && !is_slide;
+        let is_vertical = is_vertical((w, h)) || is_portrait;
         let ratio = |(width, height): (f64, f64)| (w / width).min(h / height);
         let scale = match ratio(REFERENCE) {
             _ if is_vertical => 1.0,
@@ -132,6 +141,21 @@ impl Metrics {
             let fitting = SMALL_TOKENS.into_iter().filter(|token| token.1 <= self.token.1);
             fitting.map(sized(Spacing::Tight)).collect()
         }
+    }
+
+    /// Returns the largest sizes of a phone for which `height` fits, or else the smallest.
+    pub(super) fn fitted(self, height: impl Fn(Self) -> f64) -> Self {
+        let [short, shortest] =
+            SHORT_PHONE_TOKENS.map(|token| self.with_token(token, Spacing::Tight));
+        [self, short]
+            .into_iter()
+            .find(|metrics| height(*metrics) <= self.height)
+            .unwrap_or(shortest)
+    }
+
+    /// Whether it is a phone's, and gives its nodes only the room that their messages need.
+    pub(crate) fn is_short(&self) -> bool {
+        self.is_vertical && self.detail == Detail::Tiles && self.spacing == Spacing::Tight
     }
 
     /// Returns the font size of the event in a token of this height, if that shows one.

@@ -93,7 +93,7 @@ impl Picture {
             is_simple,
             no_status: Status::default(),
         };
-        let usual = Metrics::new(viewport.size, viewport.is_slide, &scene.events);
+        let usual = Metrics::new(viewport, cue, &scene.events);
         let picture = Self::lay_out(&context, usual);
 
         let is_low_slide = viewport.is_slide && usual.height < LOW_SLIDE_H;
@@ -117,7 +117,7 @@ impl Picture {
         picture.fits_tiles = plan.fits;
         let others = scene.consumers.iter().filter(|one| Some(one.group) != scene.group);
         picture.other_consumers = others.filter_map(|one| one.id).collect();
-        picture.pinned = cue.selected;
+        picture.pinned = cue.selected_message();
 
         match ROWS.get() {
             Some(place_rows) if needs_rows || !plan.fits => place_rows(context, &mut picture),

@@ -49,17 +49,24 @@ impl Context<'_> {
         picture.add(Shape::Panel(class, (picture.metrics.px * 0.8).min(rect.h / 3.0)), rect);
     }
 
-    /// Draws a title with a status at the other end of its line. The status has priority.
+    /// Draws a title with a status at the other end of its line. The status has priority, but a quiet
+    /// one is left out rather than cut off, or cutting off a short title.
     pub(super) fn title(picture: &mut Picture, line: Rect, title: &str, status: &Status) {
         let (px, gap) = (picture.metrics.px, picture.metrics.px * 0.6);
+        let short_w = picture.metrics.measure(Style::Strong, title).clamp(px * 2.0, px * 4.0);
         let least = picture.least_width(status);
+        let has_status = status.tone != Tone::Quiet || short_w + gap + least <= line.w;
+        let least = if has_status { least } else { 0.0 };
+
         let room = (line.w - least - if least > 0.0 { gap } else { 0.0 }).max(px * 2.0);
         let is_large = width(title, Style::Title.measuring_px(px)) <= room.min(px * 6.0);
         let style = if is_large { Style::Title } else { Style::Strong };
         let used = picture.label(Rect { w: room, ..line }, style, Align::Start, title);
         let mut rest = line;
         rest.take_left(if used > 0.0 { used + gap } else { 0.0 });
-        picture.status(rest, Align::End, status);
+        if has_status {
+            picture.status(rest, Align::End, status);
+        }
     }
 
     /// Puts a node's role before its name where a simple scene has no headings.

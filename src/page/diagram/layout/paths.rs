@@ -175,8 +175,17 @@ fn passed_nodes(
             Anchor::Route(series.to_owned(), Some(queue)),
             Anchor::Route(series.to_owned(), None),
         ],
-        (Station::Producer(id) | Station::Routing(id), _) => {
-            vec![Anchor::Producer(id), Anchor::Transit]
+        (Station::Producer(id) | Station::Routing(id), to) => {
+            let shelf = shelf_kind(to).map(Anchor::Shelf);
+            let route = before.wires.iter().chain(&after.wires).find_map(|wire| match &wire.ends {
+                [route @ Anchor::Route(own, _), end]
+                    if own == series && Some(end) == shelf.as_ref() =>
+                {
+                    Some(route.clone())
+                }
+                _ => None,
+            });
+            [Anchor::Producer(id), Anchor::Transit].into_iter().chain(route).collect()
         }
         (
             Station::Queue { queue, .. },
@@ -360,9 +369,12 @@ pub(super) fn station(
         Station::Consumer { client, .. } => {
             picture.at(&Anchor::Held(client, msg)).or_else(|| picture.at(&Anchor::Consumer(client)))
         }
-        Station::Cache { client, .. } => picture
-            .at(&Anchor::Cached(client, msg))
-            .or_else(|| picture.at(&Anchor::Pulled(client, msg))),
+        Station::Cache { client, .. } => picture.at(&Anchor::Cached(client, msg)).or_else(|| {
+            // Without a row for the cache, a phone's call starts on the line of the tasks.
+            let card = picture.at(&Anchor::Pulled(client, msg))?;
+            let task = picture.at(&Anchor::Task(client, 0)).filter(|_| picture.metrics.is_short());
+            Some(task.map_or(card, |task| Rect { y: task.y, h: task.h, ..card }))
+        }),
         other => shelf(shelf_kind(other)?),
     }
 }

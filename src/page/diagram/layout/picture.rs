@@ -184,9 +184,6 @@ pub(crate) enum Anchor {
     /// The line above which the producers' wires end on a phone, if not at the queues.
     Entrance,
     Shelf(ShelfKind),
-    /// The table of delay levels, and one of its cells.
-    Levels,
-    Level(u8),
     /// The tab of a topic whose queues are not drawn.
     Topic(TopicId),
     QueueRow(MessageQueue),

@@ -2,7 +2,7 @@
 
 use super::Metrics;
 use super::boxes::Area as _;
-use super::picture::{Align, Anchor, Picture, Shape, Style};
+use super::picture::{Align, Picture, Shape, Style};
 use super::text::width;
 use crate::diagram::geometry::Rect;
 use crate::diagram::scene::Level;
@@ -34,6 +34,11 @@ pub(super) fn row_height(metrics: Metrics) -> f64 {
     2.0 * metrics.line() + metrics.gap() / 2.0
 }
 
+/// Returns the height of a table that has only the delays, in one line.
+pub(super) fn line_height(metrics: Metrics) -> f64 {
+    metrics.line() + 6.0
+}
+
 pub(super) fn rows(metrics: Metrics, levels: &[Level], w: f64) -> usize {
     levels.len().div_ceil(per_row(metrics, levels, w))
 }
@@ -49,12 +54,13 @@ pub(crate) fn height(metrics: Metrics, levels: &[Level], w: f64) -> f64 {
 }
 
 /// Draws the levels in order, on as many rows as the band has. If they do not all fit, it draws
-/// those around the first that the run uses.
+/// those around the first that the run uses. A band that is lower than a row gets no numbers.
 pub(crate) fn draw(picture: &mut Picture, levels: &[Level], mut band: Rect) {
     let metrics = picture.metrics;
     let per_row = per_row(metrics, levels, band.w);
-    let rows =
-        (((band.h + 0.5) / row_height(metrics)) as usize).min(levels.len().div_ceil(per_row));
+    let has_numbers = band.h + 0.5 >= row_height(metrics);
+    let row_h = if has_numbers { row_height(metrics) } else { line_height(metrics) };
+    let rows = (((band.h + 0.5) / row_h) as usize).min(levels.len().div_ceil(per_row));
     if rows == 0 {
         return;
     }
@@ -67,17 +73,19 @@ pub(crate) fn draw(picture: &mut Picture, levels: &[Level], mut band: Rect) {
     let widths = column_widths(metrics, shown, columns);
     let extra = (band.w - widths.iter().sum::<f64>()) / columns as f64;
     for row in shown.chunks(columns) {
-        let mut line = band.take_top(row_height(metrics));
+        let mut line = band.take_top(row_h);
         for (level, least_w) in row.iter().zip(&widths) {
-            let mut cell = Rect { h: 2.0 * metrics.line(), ..line.take_left(least_w + extra) };
+            let mut cell = line.take_left(least_w + extra);
+            cell.h = cell.h.min(2.0 * metrics.line());
             let style = if level.has_queue { Style::Strong } else { Style::Note };
             picture.add(
                 Shape::Panel(if level.has_queue { "level is-used" } else { "level" }, 5.0),
                 cell.inner(1.0, 0.0),
             );
-            picture.anchor(Anchor::Level(level.number), cell);
-            let number = level.number.to_string();
-            picture.label(cell.take_top(metrics.line()), style, Align::Middle, &number);
+            if has_numbers {
+                let number = level.number.to_string();
+                picture.label(cell.take_top(metrics.line()), style, Align::Middle, &number);
+            }
             picture.label(cell, style, Align::Middle, &level.delay);
         }
     }

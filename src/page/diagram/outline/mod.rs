@@ -37,8 +37,9 @@ pub(crate) struct Outline {
     pub levels: Vec<u8>,
     /// The most delay levels that hold messages at the same time.
     pub peak_levels: usize,
-    /// The latest due time so far, by delay level.
+    /// By delay level: the latest due time so far, and the number of its messages.
     due_ms: Vec<Ms>,
+    scheduled: Vec<usize>,
     pub has_broker_outage: bool,
     pub has_proxy_outage: bool,
     pub has_proxy_rejection: bool,
@@ -56,6 +57,8 @@ pub(crate) struct Outline {
     pub has_offset_jump: bool,
     /// For each shelf, the first producer whose message the broker accepts for it.
     pub shelf_senders: Vec<(ShelfKind, ProducerId)>,
+    /// By series: the shelves for which the broker accepts its messages; `None` is the direct way.
+    ways: Vec<Vec<Option<ShelfKind>>>,
     /// Whether a listener call fails.
     pub has_failures: bool,
     /// Whether a send fails, or the run is too long to tell.
@@ -110,6 +113,7 @@ impl Outline {
             levels: Vec::new(),
             peak_levels: 0,
             due_ms: Vec::new(),
+            scheduled: Vec::new(),
             has_broker_outage: false,
             has_proxy_outage: false,
             has_proxy_rejection: false,
@@ -122,6 +126,7 @@ impl Outline {
             has_lock_conflict: false,
             has_offset_jump: false,
             shelf_senders: Vec::new(),
+            ways: Vec::new(),
             is_open: false,
             written: Vec::new(),
             has_failures: false,
@@ -184,17 +189,23 @@ impl Outline {
                 Some(stream) => stream.size += 1,
                 None => streams.push(Stream { message_group, topic, series, size: 1 }),
             }
-            let is_delayed =
-                message.delay_level > 0 || message.timer_delay_ms > 0 || message.transaction;
-            if is_delayed && !outline.sends.fails(msg) {
-                let kind = if message.transaction {
-                    ShelfKind::Half
-                } else {
-                    ShelfKind::Delay(message.delay_level)
-                };
-                if outline.shelf_senders.iter().all(|(other, _)| *other != kind) {
-                    outline.shelf_senders.push((kind, message.producer));
-                }
+
+            let shelf = if message.transaction {
+                Some(ShelfKind::Half)
+            } else {
+                let is_delayed = message.delay_level > 0 || message.timer_delay_ms > 0;
+                is_delayed.then_some(ShelfKind::Delay(message.delay_level))
+            };
+            let shelf = shelf.filter(|_| !outline.sends.fails(msg));
+
+            let ways = entry(&mut outline.ways, series.index(), Vec::new());
+            if !ways.contains(&shelf) {
+                ways.push(shelf);
+            }
+            if let Some(kind) = shelf
+                && outline.shelf_senders.iter().all(|(other, _)| *other != kind)
+            {
+                outline.shelf_senders.push((kind, message.producer));
             }
         }
         outline
@@ -251,6 +262,7 @@ impl Outline {
         match fact {
             Fact::MessagesPulled { count, .. } => self.unstarted.1 += usize::from(count),
             Fact::MessageScheduled { level, due_ms, .. } => {
+                *entry(&mut self.scheduled, level.into(), 0) += 1;
                 let latest_ms = entry(&mut self.due_ms, level.into(), 0);
                 *latest_ms = due_ms.max(*latest_ms);
                 let occupied = self.due_ms.iter().filter(|due_ms| **due_ms > at_ms).count();
@@ -337,6 +349,12 @@ impl Outline {
         self.received(queue).max(if is_open { OPEN_ROOM } else { 0 })
     }
 
+    /// Returns the number of messages for which a delay level needs room.
+    pub(crate) fn level_depth(&self, level: u8) -> usize {
+        let scheduled = self.scheduled.get(usize::from(level)).copied().unwrap_or(0);
+        scheduled.max(if self.is_open { OPEN_ROOM } else { 1 })
+    }
+
     /// Whether the caches of 4.x consumers need room.
     pub(crate) fn needs_caches(&self) -> bool {
         self.is_open || self.has_waiting_in_cache
@@ -362,6 +380,10 @@ impl Outline {
             .iter()
             .find(|stream| stream.topic == topic)
             .copied()
+    }
+
+    pub(crate) fn ways(&self, series: SeriesId) -> &[Option<ShelfKind>] {
+        self.ways.get(series.index()).map_or(&[], Vec::as_slice)
     }
 
     /// Whether a queue receives messages, but none directly from a producer.

@@ -182,6 +182,8 @@ pub(crate) struct Cue {
     pub is_settled: bool,
     /// Whether the targets are only an aside, so that the rest of the picture is not dimmed.
     pub is_aside: bool,
+    /// Whether its text invites the reader to compare outcomes, as an exercise does.
+    pub is_about_outcome: bool,
     pub parts: Parts,
     /// The parts that any step shows. They have their room from the start.
     pub reserved: Parts,
@@ -191,7 +193,7 @@ pub(crate) struct Cue {
     pub expansions: usize,
     /// Whether the other run of a comparison is too large for tiles.
     pub needs_rows: bool,
-    pub selected: Option<MsgId>,
+    pub selected: Option<Subject>,
     /// The name of the node whose inside is drawn.
     pub open: Option<Rc<str>>,
     pub chart: Option<ChartCue>,
@@ -391,6 +393,8 @@ impl Cue {
         let callout = callout.map(|callout| Callout::of(callout, scenario, locale));
         let callout = callout.filter(|_| pointed.is_some() && is_settled);
         let is_lesson = !program.steps.is_empty();
+        let has_exercise = !program.goals.is_empty()
+            && matches!(stop, Stop::Step(index) if index + 1 == program.steps.len());
         let last_line =
             program.steps.last().map(|lesson_step| lesson_step.line).filter(|_| stop.is_closing());
         let open_line = stop.line(program).or(last_line);
@@ -419,6 +423,7 @@ impl Cue {
             targets,
             callout,
             is_settled,
+            is_about_outcome: is_settled && (stop.is_closing() || has_exercise),
             parts,
             reserved,
             is_lesson,
@@ -473,7 +478,11 @@ impl Cue {
     /// Returns the messages to follow inside a node: the selected one, and those of the step.
     pub(crate) fn followed(&self) -> impl Iterator<Item = MsgId> + '_ {
         let of_step = self.targets.iter().filter(|_| self.playground.is_none());
-        self.selected.into_iter().chain(of_step.filter_map(|target| target.message()))
+        self.selected_message().into_iter().chain(of_step.filter_map(|target| target.message()))
+    }
+
+    pub(crate) fn selected_message(&self) -> Option<MsgId> {
+        Target::Entity(self.selected?).message()
     }
 
     /// Returns the position of the first target that `is_it` accepts.

@@ -218,6 +218,10 @@ pub(crate) struct Route {
     pub queue: Option<MessageQueue>,
     /// Whether the selector returns no valid queue, so that the route ends at its letter.
     pub is_invalid: bool,
+    /// The queue of its key before the last resize, if that has moved it.
+    pub former: Option<MessageQueue>,
+    /// The shelves that its messages pass at some time of the run; `None` is the direct way.
+    pub ways: Vec<Option<ShelfKind>>,
     pub producers: Vec<ProducerId>,
 }
 
@@ -234,12 +238,14 @@ pub(crate) struct Shelf {
     pub is_hidden: bool,
     /// The master of a slave.
     pub master: Option<BrokerId>,
-    /// Start and end of the wait of the message that the step names, or else of the first.
+    /// Start and end of the wait of its first message.
     pub wait: Option<(Ms, Ms)>,
+    /// The due time of each of its chips, if they have one.
+    pub due_ms: Vec<Ms>,
     /// The first producer that sends to it.
     pub sender: Option<ProducerId>,
-    /// The queue into which the first message is released.
-    pub destination: Option<MessageQueue>,
+    /// The queues into which its messages are released.
+    pub destinations: Vec<MessageQueue>,
     pub strip: Strip,
     pub rank: Rank,
 }

@@ -286,6 +286,8 @@ fn route(source: &Source<'_>, view: &DiagramView, index: usize, port: &PortView)
         topic: view.queues.iter().find(|queue| !queue.retry).unwrap_or(&view.queues[0]).queue.topic,
         queue: port.queue.map(|queue| view.queues[queue].queue),
         is_invalid: matches!((port.rule, port.index), (Rule::Remainder { n: 1.., .. }, None)),
+        former: port.former.map(|queue| view.queues[queue].queue),
+        ways: port.group.map_or_else(Vec::new, |series| source.outline.ways(series).to_vec()),
         producers: senders.map(|producer| producer.id).collect(),
     }
 }

@@ -14,7 +14,7 @@ pub(crate) struct RoutingStep {
 }
 
 /// The routing of the order of a send button.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct RoutingCell {
     pub series: String,
     pub sender: Option<ProducerId>,
@@ -22,6 +22,8 @@ pub(crate) struct RoutingCell {
     pub steps: Vec<RoutingStep>,
     /// The forms of its result in one line, longest first. Empty without a route.
     pub summaries: Vec<String>,
+    /// Names its queue before the last resize, if that has moved it.
+    pub former: Option<String>,
 }
 
 impl RoutingStep {
@@ -74,8 +76,7 @@ fn cell(
     queues: &[QueueRow],
 ) -> RoutingCell {
     let text = MotionText(source.locale);
-    let mut cell =
-        RoutingCell { series: series.to_owned(), sender, steps: Vec::new(), summaries: Vec::new() };
+    let mut cell = RoutingCell { series: series.to_owned(), sender, ..RoutingCell::default() };
 
     let is_own = |route: &&Route| {
         route.series == series && sender.is_none_or(|id| route.producers.contains(&id))
@@ -99,6 +100,10 @@ fn cell(
         (Rule::Remainder { .. }, Some(last)) => last.value = format!("{} {result}", last.value),
         _ => cell.steps.push(RoutingStep::new(text.queue(), &queue.title)),
     }
+
+    let former = queues.iter().find(|queue| Some(queue.queue) == route.former);
+    cell.former = former.map(|queue| source.diagram_text().was_in(&queue.title));
+    cell.summaries.extend(cell.former.iter().map(|was| source.label_text().joined(&result, was)));
     cell.summaries.extend(route.arithmetic.iter().map(|rule| format!("{rule} {result}")));
     cell.summaries.push(result);
     cell

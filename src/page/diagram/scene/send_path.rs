@@ -17,7 +17,7 @@ pub(crate) struct SendPath {
 
 impl SendPath {
     pub(super) fn of(source: &Source<'_>, routes: &[Route], queues: &[QueueRow]) -> Option<Self> {
-        let (msg, queue) = match source.cue.selected {
+        let (msg, queue) = match source.cue.selected_message() {
             Some(msg) => (msg, queues.iter().find(|row| row.strip.position(msg).is_some())?.queue),
             None => latest_send(source, queues.first()?.queue.topic)?,
         };
@@ -30,7 +30,8 @@ impl SendPath {
 
         // A route has the present queue count, which an earlier send may not have used.
         let series = &shared.names.series[message.series.index()];
-        let is_current = source.cue.selected.is_none() || !source.outline.has_route_change;
+        let is_current =
+            source.cue.selected_message().is_none() || !source.outline.has_route_change;
         let route = routes.iter().find(|route| {
             is_current
                 && route.series == series.name

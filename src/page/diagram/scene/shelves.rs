@@ -4,6 +4,7 @@
 use lockstep_scenario::write_time;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::protocol::message::Record;
 use lockstep_sim::runtime::names::SCHEDULE_TOPIC;
 use lockstep_view::diagram::{DiagramView, TokenLocation};
 use lockstep_view::itinerary::Station;
@@ -80,48 +81,70 @@ fn level(source: &Source<'_>, views: &[DiagramView], number: u8) -> Shelf {
             source.label_text().joined(&number.to_string(), &delay),
         ],
     };
-    let delayed = delayed(source, number);
-    let chips = match number {
-        0 => chips(source, view, &|at| matches!(at, TokenLocation::Shelf { level: 0, .. })),
-        _ => {
-            let state = MessageState::Scheduled;
-            delayed.iter().map(|(msg, _)| source.chip(&source.name(*msg), state)).collect()
+    let mut delayed = delayed(source, number);
+    let mut destinations = Vec::from_iter(delayed.iter().map(|one| one.destination));
+    for leg in source.legs.iter().filter(|leg| leg.from == Station::Delay(number)) {
+        delayed.retain(|one| one.msg != leg.msg);
+        if let Station::Queue { queue, .. } = leg.to {
+            destinations.push(queue);
         }
-    };
+    }
+
+    let chip = |one: &Delayed| source.chip(&source.name(one.msg), MessageState::Scheduled);
     let count = level.map_or(0, |level| level.count);
+    let chips = delayed.iter().map(chip).collect();
     let mut shelf = shelf(source, ShelfKind::Delay(number), titles, count, chips);
+    shelf.due_ms = delayed.iter().map(|one| one.due_ms).collect();
+    shelf.strip.final_len = shelf.strip.len.max(source.outline.level_depth(number));
+
     if let Some((level, due_ms)) = level.and_then(|level| Some((level, level.due_ms?))) {
-        let until_ms = delayed.get(shelf.strip.anchor).map_or(due_ms, |(_, due_ms)| *due_ms);
+        let until_ms = delayed.first().map_or(due_ms, |head| head.due_ms);
         shelf.wait = Some((until_ms - level.delay_ms, until_ms));
         shelf.status = source.time_left(Tone::Waiting, until_ms);
         if source.system().masters().all(|broker| !broker.is_up) {
             shelf.wait = None;
             shelf.status = Status::new(Tone::Waiting, [InsideText(source.locale).timer_stopped()]);
         }
-        let is_next = view.shelf.next.as_ref().is_some_and(|next| next.1 == due_ms);
-        let destination = |view: &DiagramView| Some(view.queues[view.shelf.queue?].queue);
-        shelf.destination = views.iter().find_map(destination).filter(|_| is_next);
     } else if source.cue.is_lesson {
         let subject = source.cue.messages().next();
-        shelf.destination = subject.and_then(|msg| source.past.released_into(msg, number));
+        destinations.extend(subject.and_then(|msg| source.past.released_into(msg, number)));
 
         let is_level = |station| matches!(station, Station::Delay(_));
         let is_awaited = source.legs.iter().any(|leg| is_level(leg.from) || is_level(leg.to));
-        let is_needed = number == 0 || has_queue(source, number) && !source.cue.is_first_screen();
-        shelf.is_hidden = !is_awaited && !is_needed;
+        shelf.is_hidden = !is_awaited && number > 0 && !has_queue(source, number);
     }
-    shelf
+    Shelf { destinations, ..shelf }
 }
 
-/// Returns the first messages of a delay level on all brokers, with their due times.
-fn delayed(source: &Source<'_>, level: u8) -> Vec<(MsgId, Ms)> {
-    let is_leaving =
-        |msg| source.legs.iter().any(|leg| leg.msg == msg && matches!(leg.from, Station::Delay(_)));
-    let brokers = source.system().masters().filter(|_| level > 0);
-    let all = brokers.flat_map(|broker| broker.delayed(level).take(MAX_DELAYED));
-    let mut all: Vec<_> = all.map(|(record, due_ms)| (record.msg, due_ms)).collect();
-    all.retain(|(msg, _)| !is_leaving(*msg));
-    all.order_by_key(|(_, due_ms)| *due_ms);
+struct Delayed {
+    msg: MsgId,
+    due_ms: Ms,
+    destination: MessageQueue,
+}
+
+/// Returns the first messages of a delay level on all brokers. Level 0 is the timer wheel.
+fn delayed(source: &Source<'_>, level: u8) -> Vec<Delayed> {
+    let mut all = Vec::new();
+    for broker in source.system().masters() {
+        let mut add = |record: &Record, due_ms| {
+            let (topic, id) = record.real;
+            let destination = MessageQueue { topic, broker: broker.id, id };
+            all.push(Delayed { msg: record.msg, due_ms, destination });
+        };
+
+        if level == 0 {
+            let waiting = broker.wheel().filter_map(|(id, ms)| Some((broker.record(id)?, ms)));
+            waiting.take(MAX_DELAYED).for_each(|(record, due_ms)| add(record, due_ms));
+        } else {
+            let waiting = broker.delayed(level);
+            waiting.take(MAX_DELAYED).for_each(|(record, due_ms)| add(record, due_ms));
+        }
+    }
+
+    // One broker's messages keep the order of their queue, even if its delay has been shortened.
+    if source.system().masters().count() > 1 {
+        all.order_by_key(|one| one.due_ms);
+    }
     all
 }
 
@@ -194,8 +217,9 @@ fn shelf(
         is_hidden: false,
         master: None,
         wait: None,
+        due_ms: Vec::new(),
         sender: senders.find(|(own, _)| *own == kind).map(|(_, producer)| *producer),
-        destination: None,
+        destinations: Vec::new(),
         strip,
         rank: named.unwrap_or(usual),
     }

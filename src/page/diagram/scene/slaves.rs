@@ -114,7 +114,8 @@ fn slave(source: &Source<'_>, id: BrokerId, row: &QueueRow, names_queue: bool) -
         master: Some(queue.broker),
         wait: None,
         sender: None,
-        destination: None,
+        due_ms: Vec::new(),
+        destinations: Vec::new(),
         strip,
         // It is not dimmed while it stands in for its master.
         rank: if source.system().broker(queue.broker).is_up {

@@ -28,6 +28,8 @@ mod passing;
 mod playground;
 mod rows;
 #[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod scheduler;
+#[cfg(not(target_arch = "wasm32"))]
 mod screens;
 mod small_systems;
 #[cfg(not(target_arch = "wasm32"))]

@@ -85,7 +85,7 @@ fn a_send_shows_its_key_hash_and_queue_for_a_moment_and_when_selected() {
     assert_texts(&texts(&shop.pictures(5_500)[0]), &[path], &[]);
     assert_texts(&texts(&shop.pictures(9_000)[0]), &[], &[path]);
 
-    shop.cue.selected = Some(MsgId(0));
+    shop.cue.selected = Some(lockstep_sim::world::subject::Subject::Message(MsgId(0)));
     assert_texts(&texts(&shop.pictures(9_000)[0]), &[path], &[]);
 }
 

@@ -131,7 +131,7 @@ fn labels_describe_the_state_that_their_step_is_about() {
         ("05-5-neighbour-pays-repaired", 0, "3 waiting", "stalled"),
         ("05-7-batch-of-ten", 2, "Batch of 10", "+9"),
         ("06-6-first-is-missing", 2, "expired", "up to date"),
-        ("07-2-ticket-45m", 1, "2 messages", "3 messages"),
+        ("07-2-ticket-45m", 1, "due 45:03", "3 messages"),
         ("08-1-where-a-group-begins", 0, "no consumer offset", "lag"),
         ("09-5-more-threads", 1, "Queues", "seen by"),
         ("09-8-same-client-id", 1, "held by c1, c2", "held by c2"),

@@ -21,7 +21,7 @@ fn the_events_that_lessons_are_about_are_drawn() {
         ("04-1-kill-minus-nine", 83_000, &["A2 processed again"]),
         ("05-1-poison-message", 5_000, &["q1 suspended"]),
         ("06-2-invisible-time", 15_000, &["Ack rejected", "error 40013"]),
-        ("07-1-unpaid-order-30m", 300_000, &["Level 16 · 30m", "25 m 3 s left"]),
+        ("07-1-unpaid-order-30m", 300_000, &["Level 16 · 30m", "25 m 3 s", "due 30:03"]),
         ("08-3-reset-while-it-runs", 15_000, &["reset to 1"]),
         ("08-3-reset-while-it-runs", 61_000, &["Finished"]),
     ];
@@ -60,13 +60,13 @@ fn a_queue_that_left_the_route_is_drawn_while_it_holds_messages() {
 }
 
 #[test]
-fn a_delay_level_shows_the_named_message_with_its_own_countdown() {
+fn a_delay_level_shows_the_named_message_with_its_due_time_and_counts_down_for_its_head() {
     let picture = one_queue(
         "at 1s p1 sends A1 A2, delay level 3\nat 4s p1 sends A3, delay level 3\nbeat 5s A3 waits.\n",
     )
     .step(0);
     assert!(picture.at(&Anchor::Shelved(MsgId(2))).is_some());
-    assert_texts(&texts(&picture), &["9 s left"], &[]);
+    assert_texts(&texts(&picture), &["due 00:14", "6 s left", "3 messages"], &["9 s left"]);
 }
 
 #[test]
@@ -173,7 +173,7 @@ fn the_causes_that_captions_name_are_drawn() {
         ("core-12-delay-levels", 2, &["3", "18", "Level 3 · 10s"]),
         ("01-4-topic-types", 3, &["P1: NORMAL ≠ FIFO"]),
         ("06-8-pause-after-batch", 2, &["Waited for A2", "29.86 s"]),
-        ("07-3-what-level-3-means", 2, &["Level 1 · 1s", "Level 3 · 10s", "left"]),
+        ("07-3-what-level-3-means", 2, &["Level 1 · 1s", "Level 3 · 10s", "5 s left"]),
         ("08-2-skipped-at-the-start", 3, &["no committed offset · next pull from 10"]),
         ("10-2-sqs-message-groups", 2, &["Next receive", "nothing yet"]),
         ("10-2-sqs-message-groups", 3, &["Receive call", "no messages"]),

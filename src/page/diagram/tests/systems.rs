@@ -154,7 +154,9 @@ impl Check<'_> {
         }
 
         for (host, is_up) in hosts {
-            let line = self.drawn(&Anchor::Host(host));
+            // A short phone has only the panel of a broker that never fails.
+            let has_line = !is_up || self.picture.at(&Anchor::Host(host)).is_some();
+            let line = self.drawn(&if has_line { Anchor::Host(host) } else { Anchor::Zone(host) });
             let is_down = self.has_text(line, |text| text.contains(LabelText(self.locale).down()));
             self.that(is_down != is_up, &format!("{host:?} shows its state"));
         }

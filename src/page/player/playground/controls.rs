@@ -12,7 +12,7 @@ use crate::base::history::Version;
 use crate::i18n::setup::SetupText;
 use crate::playground::fix::Fix;
 use crate::playground::{
-    Addition, Allowed, Control, ControlText, Conversion, Edit, ManualRun, Notice, Task,
+    Addition, Allowed, Control, ControlText, Conversion, Edit, ManualRun, Notice, Retention, Task,
 };
 
 impl Controller {
@@ -54,8 +54,6 @@ impl Controller {
     /// Runs commands at the present. They replace the actions before which the user has gone back.
     pub(crate) fn act(&mut self, player: &mut Player, commands: &[Command]) {
         let replaced = player.text();
-        let now_ms = player.now();
-        self.skipped.retain(|skipped| skipped.end <= now_ms);
         self.has_own_changes = true;
 
         match self.with_present(player, |experiment, now| experiment.replace_future(now, commands))
@@ -78,6 +76,8 @@ impl Controller {
     fn rewrite(&mut self, player: &mut Player, control: &Control, source: String) {
         let replay_ms = self.with_present(player, |experiment, now| experiment.begin_replay(now));
         let notice = self.notice_of(player, control);
+        let retention = (*control == Control::LetRetentionPass)
+            .then(|| self.with_present(player, |_, now| Retention::of(&now.run.world)));
 
         player.continue_with(source.into());
         self.has_own_changes = true;
@@ -97,8 +97,11 @@ impl Controller {
         }
 
         if let Some(from_ms) = replay_ms.or_else(|| self.challenge_replay_ms()) {
-            self.skipped.clear();
             player.jump_to(from_ms);
+        }
+        if let Some(retention) = retention.flatten() {
+            self.extend_beyond(player, retention.end_ms);
+            player.jump_to(retention.end_ms);
         }
         self.watch(player);
     }
@@ -144,7 +147,6 @@ impl Controller {
     /// Plays the run with a fix. It takes the place of another fix, so one Undo returns from either.
     fn try_fix(&mut self, player: &mut Player, fix: &Fix, replaces_fix: bool) {
         self.has_own_changes = true;
-        self.skipped.clear();
 
         if !replaces_fix {
             let source = Rc::clone(&player.scenario.text);
@@ -174,7 +176,6 @@ impl Controller {
     /// Restores the very run that a fix replaced, if `version` is its source.
     fn undo_fix(&mut self, player: &mut Player, version: &Version) {
         let Some(run) = self.unfixed.take_if(|run| run.text == version.text) else { return };
-        self.skipped.clear();
 
         let at_ms = version.at_ms.unwrap_or(player.now());
         player.reopen(&Version { text: run.source, at_ms: Some(0) });
@@ -184,7 +185,6 @@ impl Controller {
 
     /// Returns to the run with which the playground opened.
     pub(crate) fn reset(&mut self, player: &mut Player) {
-        self.skipped.clear();
         self.has_own_changes = false;
 
         let replaced = player.version();
@@ -208,9 +208,7 @@ impl Controller {
             self.extend_beyond(player, until_ms);
         }
 
-        let skipped = player.skip_to(until_ms);
-        self.skipped.retain(|earlier| earlier.end <= skipped.start);
-        self.skipped.push(skipped);
+        player.skip_to(until_ms);
         self.watch(player);
     }
 

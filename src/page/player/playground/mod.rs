@@ -6,7 +6,6 @@ mod controls;
 mod report;
 mod runs;
 
-use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
@@ -38,8 +37,6 @@ pub(crate) struct Controller {
     /// A notice, and the source that it is about.
     notice: Option<(Notice, Rc<str>)>,
     why: Option<Why>,
-    /// The stretches of time that "Skip the wait" has passed.
-    skipped: Vec<Range<Ms>>,
     /// The time since which a ready question has shown a long wait.
     waiting_since_ms: Option<Ms>,
     /// Controls that were used during a seek.
@@ -64,7 +61,6 @@ impl Controller {
             has_own_changes: false,
             notice: None,
             why: None,
-            skipped: Vec::new(),
             waiting_since_ms: None,
             waiting: Vec::new(),
             unfixed: None,
@@ -79,10 +75,6 @@ impl Controller {
     /// Whether the open source is the controller's own work, rather than the editor's.
     pub(crate) fn knows(&self, player: &Player) -> bool {
         self.known_text == player.scenario.text
-    }
-
-    pub(crate) fn skipped(&self) -> &[Range<Ms>] {
-        &self.skipped
     }
 
     /// Shows a notice until the run changes.

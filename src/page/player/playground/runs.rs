@@ -15,7 +15,6 @@ impl Controller {
         let clients = self.report().board.clients.unwrap_or(Clients::Remoting);
         let Some((source, at_ms)) = question.scenario(clients) else { return };
 
-        self.skipped.clear();
         self.has_own_changes = false;
         self.experiment.is_replaying = false;
         if title_of(&self.start.text) != title_of(NEW_SHOP) {

@@ -117,7 +117,7 @@ fn locks_and_delays_end_on_their_answers() {
     };
 
     assert_texts(&outcome(2), &["held by c2", "Serves q0"], &["lock refused"]);
-    assert_texts(&outcome(4), &["timeout before paid", "after 10s", "3m"], &["SCHEDULE", "4m"]);
+    assert_texts(&outcome(4), &["timeout before paid", "Level 3 · 10s", "3m"], &["SCHEDULE", "4m"]);
 }
 
 #[test]

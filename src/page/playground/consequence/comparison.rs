@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use lockstep_analysis::diagnose::Recurrence;
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StoredKind};
@@ -41,7 +41,7 @@ impl Comparison<'_> {
             }
             found.extend(own.into_iter().map(|one| Claim::of_group(one, group)));
         }
-        found.extend(self.routing().into_iter().map(Claim::of_run));
+        found.extend(self.routing().into_iter().chain(self.deleted()).map(Claim::of_run));
 
         // Under traffic, no single ordinary message is the news.
         if matches!(self.change, Change::TrafficStopped | Change::Action(Command::SendLoad { .. }))
@@ -110,6 +110,23 @@ impl Comparison<'_> {
             _ => !others.contains(&key(self.actual, consequence)),
         });
         found
+    }
+
+    fn deleted(&self) -> Option<Consequence> {
+        let is_deleted = |run: &Observed<'_>, msg| {
+            run.place_of(msg).is_some_and(|(queue, offset)| {
+                offset < run.world.brokers[queue.broker.index()].store.range(queue).0
+            })
+        };
+        let is_new = |msg: &MsgId| {
+            let other = || self.baseline.same_message(self.actual, *msg);
+            is_deleted(self.actual, *msg)
+                && !other().is_some_and(|own| is_deleted(self.baseline, own))
+        };
+
+        let all = (!self.actual.is_busy()).then(|| self.actual.messages())?;
+        let messages: Vec<MsgId> = all.filter(is_new).collect();
+        (!messages.is_empty()).then_some(Consequence::Deleted { messages })
     }
 
     fn is_route_pending(&self) -> bool {

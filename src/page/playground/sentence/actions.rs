@@ -109,6 +109,7 @@ impl Writer<'_> {
         let command = match change {
             Change::Action(command) => command,
             _ if shared.messages.is_empty() => return Some(prompt),
+            Change::Retention => return Some(words.nothing_deleted()),
             Change::Setting {
                 key: SetupKey::MaxReconsumeTimes | SetupKey::RetryMaxTimes, ..
             } => return Some(words.limit_unused()),

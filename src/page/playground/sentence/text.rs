@@ -28,6 +28,7 @@ catalogue! {
         drops_send_response(name: &str) = "You made the network drop the next send response to {name}.", "你让网络丢弃发给 {name} 的下一个发送响应。";
         subscribed(name: &str, tags: &str) = "You subscribed {name} to only {tags}.", "你让 {name} 只订阅 {tags}。";
 
+        retention_passed() = "Retention passed, set to 1 h with small files.", "保留期已过（已设为 1 小时，并使用小文件）。";
         skipped_wait() = "You skipped the wait.", "你跳过了等待。";
 
         // Changes that no message shows yet
@@ -47,6 +48,7 @@ catalogue! {
         route_grows() = "Clients use a new broker only after a route update lists its queues.", "路由更新中出现新 Broker 的队列之后，客户端才会使用它。";
         pulls_paused() = "Its consumers start no new pull until you resume it.", "恢复之前，它的消费者不再发起新的拉取。";
         disk_checked() = "The broker notices at its next periodic disk check, and rejects sends while it finds the disk full.", "Broker 要到下一次定期检查磁盘时才会发现；只要发现磁盘已满，就会拒绝发送。";
+        nothing_deleted() = "No message is deleted so far: the broker always keeps its newest file.", "目前没有消息被删除：Broker 总是保留最新的文件。";
         reset_awaited() = "It has repeated or skipped no message so far. A reset takes effect when a consumer fetches from the new offset.", "目前还没有消息因此被重复或跳过。消费者从新位点拉取时，重置才会生效。";
 
         // Outcomes
@@ -73,6 +75,10 @@ catalogue! {
         stranded(labels: &str) = "No consumer reads the queue of {labels} any more.", "{labels} 所在的队列已经没有消费者在读了。";
         uncopied(slave: &str) = "The slave {slave} had not copied it.", "这条消息还没复制到从节点 {slave}。";
         no_retry_limit() = "The consumer group has no retry limit.", "这个消费组不限重试次数。";
+        deleted(labels: &str) = "The broker deleted the files with {labels}.", "Broker 删除了 {labels} 所在的文件。";
+        timer_checks_head() = "A level's timer checks only its head.", "每个级别的定时任务只检查队首。";
+        rerouted_by_resize(label: &str, queue: &str, previous: &str, other: &str, count: &str) = "{label} went to {queue}, but {previous} to {other}: {count}", "{label} 进入了 {queue}，而 {previous} 在 {other}：{count}";
+        keys_moved(moved: usize, all: usize) = "{moved} of {all} ‹key|keys› moved.", "{all} 个键中有 {moved} 个换了队列。";
         route_updated(producer: &str, count: u16) = "{producer} has updated its route, which lists {count} ‹queue|queues›.", "{producer} 已更新路由，其中有 {count} 个队列。";
         route_is_pinned() = "orderTopicConf pins the list of queues, so no key moves to another broker.", "orderTopicConf 固定了队列列表，分区键不会换到别的 Broker。";
 

@@ -192,6 +192,9 @@ pub(super) fn holds(
         }
         Consequence::Avoided { msg, .. } => facts.successes(msg).len() == 1,
         Consequence::Released { msg, queue, .. } => facts.was_stored(msg, queue, StoredKind::PutBack),
+        Consequence::Deleted { ref messages } => messages.iter().all(|deleted| {
+            facts.has(|fact| matches!(*fact, Fact::MessageDeleted { msg, .. } if msg == *deleted))
+        }),
         Consequence::OtherConsumer { msg, client, .. } | Consequence::Processed { msg, client } => was_processed_by(msg, client),
         Consequence::Shifted { msg, .. } => first_success(msg).is_some(),
         Consequence::RouteUpdated { producer, queues: count, .. } => facts.has(|fact| {

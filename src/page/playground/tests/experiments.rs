@@ -39,7 +39,7 @@ fn more_queues_move_the_order() {
     assert_says(&mut page, "5 queues. Shop has updated its route");
 
     page.send("A");
-    assert_says(&mut page, "although A2 of the same message group went to");
+    assert_says(&mut page, "A3 went to q4, but A2 to q0: 1 of 1 key moved.");
 }
 
 #[test]

@@ -13,6 +13,7 @@ mod experiments;
 mod fixes;
 mod headlines;
 mod luck;
+mod offsets;
 mod outcomes;
 mod questions;
 mod random;
@@ -20,6 +21,7 @@ mod recoveries;
 mod revisions;
 mod saved;
 mod shop;
+mod time;
 
 use lockstep_scenario::{SetupItem, SetupKey, load};
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId};

@@ -111,7 +111,7 @@ fn a_changed_queue_count_lets_a_message_overtake() {
 fn a_delayed_message_waits_and_is_released() {
     let mut page = Page::starter();
     page.send_delayed("A", 3);
-    let held = "You sent A1 with a delay. The broker holds A1 at delay level 3 for 10 s more.";
+    let held = "You sent A1 with a delay. The broker holds A1 at delay level 3 for 10 s more. A level's timer checks only its head.";
     assert_outcome(&mut page, held, "core-12-delay-levels");
     page.skip();
     assert_eq!(page.report().kind, "released");

@@ -12,7 +12,7 @@ use super::content::{Content, use_content};
 use super::drawing::topic;
 use super::input::{Handlers, Selection, use_handlers};
 use super::overlay::Overlay;
-use super::scrolling::{use_scroll_to, use_size, use_visible};
+use super::scrolling::{EDGE_H, STEP, use_scroll_to, use_size, use_visible};
 use super::sections::Sections;
 use super::sprites::Sprites;
 use crate::app::frame::Frame;
@@ -54,6 +54,9 @@ pub(crate) struct Props {
     pub playground: Option<PlaygroundCue>,
     #[prop_or_default]
     pub onscroll: Option<Callback<Event>>,
+    /// Whether a bar below the diagram takes the place of the selection's card.
+    #[prop_or_default]
+    pub has_selection_bar: bool,
     /// Whether the other run of a comparison is too large for tiles.
     #[prop_or_default]
     pub needs_rows: bool,
@@ -94,7 +97,10 @@ pub(crate) fn Diagram(props: &Props) -> Html {
     let scale = f64::from(frame.size.0) / metrics.width;
 
     let Selection { target: selection, has_card, .. } = Selection::of(props, &view);
-    let (visible, onscroll) = use_visible(frame.size.1, props.onscroll.clone());
+    let hidden_h = metrics.height * scale - f64::from(frame.size.1);
+    let has_edge = hidden_h > f64::from(STEP + 1) || *expansions > 0;
+    let visible_h = frame.size.1.saturating_sub(if has_edge { EDGE_H } else { 0 });
+    let (visible, onscroll) = use_visible(visible_h, props.onscroll.clone());
     use_subject_in_view(props, &view, &content, selection, &host);
 
     let Handlers { select, click, menu, arrow, escape, workbench } =
@@ -126,7 +132,8 @@ pub(crate) fn Diagram(props: &Props) -> Html {
         cue,
         outline,
         has_panel: view.is_workbench && frame.shows_panel(),
-        has_card,
+        has_card: has_card && !props.has_selection_bar,
+        has_edge,
         picture: shown,
         scroller: &host,
         visible,
@@ -147,6 +154,7 @@ pub(crate) fn Diagram(props: &Props) -> Html {
     let class = classes!(
         "stage",
         "diagram",
+        has_edge.then_some("has-edge"),
         is_moving.then_some("is-travelling"),
         (drawing.motion.is_some() && frame.playing).then_some("is-following"),
         (!run.is_fed()).then_some("is-incomplete")
@@ -158,7 +166,7 @@ pub(crate) fn Diagram(props: &Props) -> Html {
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let font = AttrValue::from(format!("font-size:{}px", num(metrics.px)));
     html! {
-        <div {class} data-detail={detail} data-dense={(metrics.spacing != Spacing::Roomy).then_some("")} onkeydown={escape}
+        <div {class} data-detail={detail} data-dense={(metrics.spacing != Spacing::Roomy).then_some("")} data-short={metrics.is_short().then_some("")} onkeydown={escape}
             {onpointerover} {onpointerleave} {ondblclick}>
             <div key="drawing" class="diagram-scroll" ref={&host} tabindex="0" role="group"
                 aria-label={LabelText(frame.locale).arrows()} onkeydown={arrow} onmousedown={&click} onmouseup={&click} onclick={&click} {onscroll} oncontextmenu={menu}>
@@ -298,6 +306,9 @@ where
 /// it is `queue`, or else the first fault.
 fn subject(picture: &Picture, cue: &Cue, queue: Option<MessageQueue>) -> Option<Rect> {
     let Some(playground) = &cue.playground else {
+        if cue.is_about_outcome {
+            return picture.find(|anchor| matches!(anchor, Anchor::Row(_)));
+        }
         if !cue.is_lesson || queue.is_some() {
             let shelved = cue.messages().next().and_then(|msg| picture.at(&Anchor::Shelved(msg)));
             return shelved
@@ -314,9 +325,12 @@ fn subject(picture: &Picture, cue: &Cue, queue: Option<MessageQueue>) -> Option<
     if let Some(msg) = playground.distant_message {
         return picture.locate_outcome(msg);
     }
-    let subject = match &playground.held_lock {
-        Some((queue, _)) => Subject::Lock(*queue),
-        None => Subject::Message(cue.targets.first()?.message()?),
-    };
-    picture.locate(Target::Entity(subject))
+    if let Some((queue, _)) = &playground.held_lock {
+        return picture.locate(Target::Entity(Subject::Lock(*queue)));
+    }
+
+    // A phone's send buttons stay in view, so it can follow a message to its outcome.
+    let msg = cue.targets.first()?.message()?;
+    let outcome = picture.locate(Target::Processed(msg)).filter(|_| picture.metrics.is_vertical);
+    outcome.or_else(|| picture.locate(Target::Entity(Subject::Message(msg))))
 }

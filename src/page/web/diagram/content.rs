@@ -46,7 +46,7 @@ pub(super) fn use_content(props: &Props, view: &FocusView, expansions: usize) ->
     let is_settled = run.diagram_ms().is_none() && heading.is_none() && is_at(frame, props.stop);
     let stop = heading.unwrap_or(props.stop);
     let topic = topic(frame);
-    let selected = frame.selection.and_then(|subject| Target::Entity(subject).message());
+    let selected = frame.selection;
 
     let cue_at = |stop, is_settled| {
         let mut cue = match playground {

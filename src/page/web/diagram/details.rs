@@ -30,8 +30,9 @@ use crate::web::widgets::prose::producer_name;
 const WIDTH: f64 = 360.0;
 const MARGIN: f64 = 10.0;
 
-/// The button that takes the focus when the keyboard opens a card.
-pub(crate) const CARD_BUTTON: &str = ".diagram .details header .icon-button";
+/// The control that takes the focus when the keyboard selects something.
+pub(crate) const CARD_BUTTON: &str =
+    ".diagram .details header .icon-button, .selection-controls > .icon-button";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

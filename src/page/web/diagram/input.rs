@@ -103,9 +103,7 @@ fn escape(
     let selection = Selection::of(props, view);
     let is_inside = content.drawing.scene.inside.is_some();
 
-    // The focus may be in the lifecycle strip, which disappears with the selection.
-    let has_strip = is_inside && content.cue.selected.is_some();
-    let action = if selection.has_card && selection.is_clicked || has_strip {
+    let action = if selection.has_card && (selection.is_clicked || is_inside) {
         select.reform(|()| None)
     } else if is_inside && selection.target.is_none() && !props.frame.presenting {
         view.send.reform(|()| Request::LookInside(None))

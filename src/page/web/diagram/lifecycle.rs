@@ -6,6 +6,7 @@ use std::rc::Rc;
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::diagram::NO_HUE;
 use lockstep_view::lifecycle::{Lifecycle, State, Visit};
 use yew::prelude::*;
 
@@ -17,6 +18,7 @@ use crate::diagram::scene::inside::InsideText;
 use crate::diagram::scene::named;
 use crate::diagram::text::state_name;
 use crate::i18n::clock;
+use crate::web::widgets::focus;
 use crate::web::widgets::token::{Face, Hue};
 
 const TOKEN: (f64, f64) = (36.0, 28.0);
@@ -33,7 +35,7 @@ const STATES: [(State, MessageState); 11] = [
     (State::DeadLetter, MessageState::DeadLetter),
     (State::Skipped, MessageState::Skipped),
     (State::Discarded, MessageState::Skipped),
-    (State::Deleted, MessageState::Skipped),
+    (State::Deleted, MessageState::HandedOn),
 ];
 
 /// The states that are listed even if the message has not reached them.
@@ -84,7 +86,8 @@ pub(crate) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
             return None;
         }
 
-        let token = Face::new(&message.label, Hue(message.hue), *look).standalone(TOKEN);
+        let hue = if *state == State::Deleted { NO_HUE } else { message.hue };
+        let token = Face::new(&message.label, Hue(hue), *look).standalone(TOKEN);
         let name = state_name(*state, world.shared.message(*msg).transaction, frame.locale);
         let onclick = visit.map(|visit| {
             // A state that outlasts its millisecond is shown with everything that happened in it.
@@ -107,31 +110,8 @@ pub(crate) fn LifecycleStrip(Props { frame, msg, group, on }: &Props) -> Html {
             </li>
         })
     };
-    html! { <ol class="life-strip" aria-label={InsideText(frame.locale).lifecycle()}>{ for STATES.iter().filter_map(entry) }</ol> }
-}
-
-#[derive(PartialEq, Properties)]
-pub(super) struct BarProps {
-    pub label: &'static str,
-    /// The card of the selected message. It would cover an open node, so it is shown on request.
-    pub card: Option<Html>,
-    pub children: Html,
-}
-
-/// The strip's place below the diagram.
-#[component]
-pub(super) fn LifecycleBar(BarProps { label, card, children }: &BarProps) -> Html {
-    let is_open = use_state_eq(|| false);
-    let toggle = {
-        let is_open = is_open.clone();
-        move |_: MouseEvent| is_open.set(!*is_open)
+    let onkeydown = |event: KeyboardEvent| {
+        focus::along(&event, "button:enabled");
     };
-
-    html! {<>
-        <div class="life-bar">
-            <div>{ children.clone() }</div>
-            if card.is_some() { <button class="button" aria-expanded={is_open.to_string()} onclick={toggle}>{ *label }</button> }
-        </div>
-        <div>{ card.clone().filter(|_| *is_open) }</div>
-    </>}
+    html! { <ol class="life-strip" {onkeydown} aria-label={InsideText(frame.locale).lifecycle()}>{ for STATES.iter().filter_map(entry) }</ol> }
 }

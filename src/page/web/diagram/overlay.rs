@@ -4,12 +4,11 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::details::{CARD_BUTTON, Details, HostDetails};
-use super::lifecycle::{LifecycleBar, LifecycleStrip};
+use super::lifecycle::LifecycleStrip;
 use super::look_inside::{CloseButton, in_words};
 use super::scrolling;
 use super::time_chart::StepChart;
@@ -19,7 +18,6 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::{Anchor, Picture};
 use crate::diagram::outline::Outline;
 use crate::diagram::processed_text::ProcessedText;
-use crate::diagram::scene::inside::InsideText;
 use crate::diagram::scene::{Cue, Node, Scene};
 use crate::diagram::svg::num;
 use crate::diagram::text::DiagramText;
@@ -34,6 +32,8 @@ pub(crate) struct Overlay<'a> {
     /// Whether a panel describes the selection. Its card then has only the actions.
     pub has_panel: bool,
     pub has_card: bool,
+    /// Whether there is room below the drawing for the buttons that scroll it.
+    pub has_edge: bool,
     pub picture: &'a Picture,
     /// The element that scrolls, and its visible part in CSS px.
     pub scroller: &'a NodeRef,
@@ -56,18 +56,19 @@ impl Overlay<'_> {
         let has_chart = self.cue.chart.is_some();
 
         html! {<>
-            <div class="diagram-edge is-top">
-                { self.out_of_view(0.0..self.visible.start, self.visible.start, text.more_above(), text) }
-            </div>
             <div class="diagram-foot">
-                <div class="diagram-edge">
-                    <span>if let Some(onclick) = self.collapse.clone() { <button {onclick}>{ text.show_fewer() }</button> }</span>
-                    { self.out_of_view(self.visible.end..height, self.visible.end, text.more_below(), text) }
-                </div>
+                if self.has_edge {
+                    <div class="diagram-edge">
+                        { self.out_of_view(0.0..self.visible.start, self.visible.start, text.more_above(), text) }
+                        <span>if let Some(onclick) = self.collapse.clone() { <button {onclick}>{ text.show_fewer() }</button> }</span>
+                        { self.out_of_view(self.visible.end..height, self.visible.end, text.more_below(), text) }
+                    </div>
+                }
             </div>
             <div>{ self.open_node(frame) }</div>
             <div class="step-chart">if has_chart { <StepChart frame={frame.clone()} outline={Rc::clone(self.outline)} cue={self.cue.clone()} /> }</div>
-            <div>{ self.with_lifecycle(frame, card, on) }</div>
+            <div>{ self.lifecycle(frame, on) }</div>
+            <div>{ card }</div>
             <>{ lazy(Part::NodeList(self), frame, on) }</>
             { self.processed_list(ProcessedText(frame.locale)) }
         </>}
@@ -89,22 +90,14 @@ impl Overlay<'_> {
         </>})
     }
 
-    /// Adds the lifecycle strip to the card of the selection, if a node is open or the step shows it.
-    /// The workbench draws the lifecycle in its panel.
-    fn with_lifecycle(&self, frame: &Rc<Frame>, card: Option<Html>, on: &Callback<Msg>) -> Html {
-        let is_message = matches!(self.selection, Some(ActionTarget::Subject(Subject::Message(_))));
-        let is_wanted = self.cue.parts.lifecycle || is_message && self.scene.inside.is_some();
-        let Some(msg) = self.cue.followed().next().filter(|_| is_wanted && !self.has_panel) else {
-            return card.unwrap_or_default();
-        };
-
-        let (own, other) = if is_message { (card, None) } else { (None, card) };
-        html! {<>
-            <LifecycleBar label={InsideText(frame.locale).details()} card={own}>
-                <LifecycleStrip frame={frame.clone()} {msg} group={self.scene.group} on={on.clone()} />
-            </LifecycleBar>
-            { other }
-        </>}
+    /// Renders the lifecycle of a step's message, if the step shows it. The workbench has it in its panel.
+    fn lifecycle(&self, frame: &Rc<Frame>, on: &Callback<Msg>) -> Option<Html> {
+        let is_shown = self.cue.parts.lifecycle && !self.has_panel && self.cue.playground.is_none();
+        let msg =
+            self.cue.targets.iter().find_map(|target| target.message()).filter(|_| is_shown)?;
+        Some(html! {
+            <div class="life-bar"><LifecycleStrip frame={frame.clone()} {msg} group={self.scene.group} on={on.clone()} /></div>
+        })
     }
 
     /// Renders the button that scrolls to a hidden part: to its nearest fault, or else to `edge`.

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::{Element, ResizeObserver};
+use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
 use crate::app::msg::Msg;
@@ -12,6 +12,8 @@ use crate::app::msg::RunMsg;
 
 /// The diagram renders again whenever it has scrolled by this much.
 pub(super) const STEP: i32 = 16;
+/// The height of the bar below a drawing that scrolls, as in `scene.css`.
+pub(super) const EDGE_H: u32 = 32;
 
 /// Returns the visible part of the drawing, and the handler of its scroll events.
 #[hook]
@@ -60,9 +62,10 @@ pub(super) fn centre(host: &NodeRef, y: f64) {
 pub(super) fn use_size(host: &NodeRef, on: &Callback<Msg>) {
     let on = on.clone();
     use_effect_with(host.clone(), move |host| {
-        let element = host.cast::<Element>();
-        let report = move |element: &Element| {
-            let (width, height) = (element.client_width(), element.client_height());
+        let element = host.cast::<HtmlElement>();
+        let report = move |element: &HtmlElement| {
+            // This height includes the edge, which must not change the layout that it depends on.
+            let (width, height) = (element.client_width(), element.offset_height());
             on.emit(Msg::Run(RunMsg::Resized(width.max(0) as u32, height.max(0) as u32)));
         };
         let watched = element.clone();

@@ -25,6 +25,8 @@ pub(crate) mod results;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod run_page;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod selection;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod setup;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod track;

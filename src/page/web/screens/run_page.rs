@@ -3,15 +3,16 @@
 
 use std::rc::Rc;
 
+use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
 use crate::app::frame::Frame;
 use crate::app::msg::{Msg, Tab};
 use crate::diagram::scene::PlaygroundCue;
 use crate::lesson::stops::Stop;
-use crate::web::context::use_focus_view;
 use crate::web::context::use_playground;
 use crate::web::context::use_setup;
+use crate::web::context::{FocusView, use_focus_view};
 use crate::web::diagram::Diagram;
 use crate::web::screens::code::use_has_code;
 use crate::web::screens::lesson;
@@ -44,6 +45,17 @@ pub(crate) struct Parts {
     pub footer: Html,
 }
 
+/// Whether the footer describes the selection. The workbench has its panel for that.
+fn has_selection_bar(frame: &Frame, view: &FocusView) -> bool {
+    let is_alone = frame.pair.is_none() && !view.is_workbench && view.welcome.is_none();
+    is_alone && matches!(frame.selection, Some(Subject::Message(_) | Subject::Queue(_)))
+}
+
+/// Renders the bar of a selected message or queue, which takes the place of a footer's text.
+pub(crate) fn selection_bar(frame: &Rc<Frame>, view: &FocusView, on: &Callback<Msg>) -> Html {
+    html! { if has_selection_bar(frame, view) { { lazy(Part::Selection, frame, on) } } }
+}
+
 #[component]
 pub(crate) fn RunPage(props: &Props) -> Html {
     let Props { frame, throttled, on, on_second } = props;
@@ -62,6 +74,7 @@ pub(crate) fn RunPage(props: &Props) -> Html {
             (None, None) => lesson::parts(props, &view),
         };
 
+    let has_selection_bar = has_selection_bar(throttled, &view);
     let shows_code = use_has_code(throttled) && view.shows_code;
     class.push(classes!(
         "focus-view",
@@ -84,7 +97,7 @@ pub(crate) fn RunPage(props: &Props) -> Html {
                         { lazy(Part::Comparison { throttled: throttled.clone(), on_second: on_second.clone() }, frame, on) }
                     } else {
                         <h1 key="title" class="visually-hidden" hidden={view.welcome.is_some()}>{ title(throttled, view.exercise.is_switched) }</h1>
-                        <Diagram {key} frame={frame.clone()} throttled={throttled.clone()} {stop} {heading} {playground} on={on.clone()} />
+                        <Diagram {key} frame={frame.clone()} throttled={throttled.clone()} {stop} {heading} {playground} {has_selection_bar} on={on.clone()} />
                     }
                 </div>
                 <div {key}>{ overlay }</div>

@@ -66,6 +66,23 @@ pub(crate) fn after_sending<E: 'static, T: Clone + 'static>(
     })
 }
 
+/// Moves the focus with the left and right arrow keys, among the items of the list that has it.
+pub(crate) fn along(event: &web_sys::KeyboardEvent, items: &str) -> Option<()> {
+    let step = match &*event.key() {
+        "ArrowLeft" => -1,
+        "ArrowRight" => 1,
+        _ => return None,
+    };
+    // The page would step through the run.
+    event.prevent_default();
+
+    let own: Element = event.target()?.dyn_into().ok()?;
+    let all = own.closest("ol").ok()??.query_selector_all(items).ok()?;
+    let index: u32 = (0..all.length()).find(|index| own.is_same_node(all.item(*index).as_ref()))?;
+    let next = all.item(index.checked_add_signed(step)?)?;
+    focus(next.dyn_ref()?).then_some(())
+}
+
 /// Focuses an element after the next render, even if it is scrolled out of view.
 pub(crate) fn when_drawn(selector: &'static str) {
     let look = move || {

@@ -31,6 +31,7 @@ use crate::web::screens::playground::{Controls, ControlsProps};
 use crate::web::screens::presenter::{PresenterScreen, SlidePicker};
 use crate::web::screens::run_page;
 use crate::web::screens::run_page::Parts;
+use crate::web::screens::selection::SelectionBar;
 use crate::web::screens::setup::RunEnd;
 use crate::web::screens::workbench::comparison::{CompareMenu, ComparisonView};
 use crate::web::screens::workbench::regions;
@@ -55,6 +56,8 @@ pub(crate) enum Part<'a> {
     Overlay(Overlay<'a>),
     /// The card of the selection.
     Card(&'a Overlay<'a>),
+    /// The lifecycle of a selected message, or the offsets of a selected queue.
+    Selection,
     /// The buttons that open the cards.
     NodeList(&'a Overlay<'a>),
     /// The workbench's marks on a diagram.
@@ -172,6 +175,7 @@ fn render(part: Part<'_>, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         }
         Part::NodeList(overlay) => overlay.node_list(&frame),
         Part::Card(overlay) => overlay.card(&frame, &on).unwrap_or_default(),
+        Part::Selection => html! { <SelectionBar {frame} {on} /> },
         Part::Marks(picture) => marks(&frame, picture),
         Part::Controls(props) => html! { <Controls ..props /> },
         Part::Challenges => html! { <Challenges locale={frame.locale} /> },

@@ -104,7 +104,7 @@ pub(super) fn group_line(context: &Context<'_>, picture: &mut Picture, mut line:
     if has_tabs {
         picture.anchor(Anchor::Control(Slot::Groups(scene.group_tabs.clone())), line);
     } else if let Some(name) = &scene.group_name {
-        picture.label(line, Style::Strong, Align::Start, name);
+        picture.optional_text(line, Style::Strong, Align::Start, &[name.into()]);
     } else if metrics.is_vertical && context.cue.is_lesson {
         // A phone has no column headings to say whose states the queues show.
         picture.optional_text(line, Style::Note, Align::Start, scene.queue_view.as_slice());

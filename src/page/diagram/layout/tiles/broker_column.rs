@@ -1,20 +1,16 @@
-//! The column of the broker in a wide diagram: the delay levels, the queues, and the dead letters and
-//! slaves below them.
+//! The broker in a wide diagram: its queues, the dead letters and slaves below them, and the places of
+//! its delay levels and their table.
 
 use super::columns::Columns;
-use super::hosts;
 use super::plan::Need;
+use super::{hosts, levels};
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{choose, strongest};
-use crate::diagram::layout::{
-    Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style, ruler,
-};
+use crate::diagram::layout::{Align, Area as _, Context, Metrics, Picture, Shape, Style, ruler};
 use crate::diagram::scene::{IN_USE, QueueRow, Shelf, ShelfKind, UNUSED};
 
 /// More queues than this that stay empty do not make the tokens smaller. A lesson counts them instead.
 const MAX_UNUSED: usize = 2;
-/// The space that the arrow of a due message needs below the delay levels.
-const RELEASE_GAP: f64 = 12.0;
 
 /// The places of the column's parts.
 pub(super) struct Stack {
@@ -22,8 +18,10 @@ pub(super) struct Stack {
     pub zone: Rect,
     /// Each queue that is drawn, by its index in the scene.
     pub queues: Vec<(usize, Rect)>,
+    /// The table of delay levels: a lesson's card above the queues, or else one line below them.
     ruler: Option<Rect>,
-    shelves: Option<Rect>,
+    /// The indices of the levels that are drawn, and their column.
+    levels: (Vec<usize>, Rect),
     count: Option<Rect>,
     hint: Option<Rect>,
     lower: Option<Rect>,
@@ -47,30 +45,36 @@ fn lower_shelves<'a>(context: &Context<'a>) -> Vec<&'a Shelf> {
     context.scene.slaves.iter().chain(&context.scene.dead_letters).collect()
 }
 
-/// Returns the width that the queues need, so that the shelves fit side by side.
-pub(super) fn shelves_width(context: &Context<'_>, metrics: Metrics, lock_w: f64) -> f64 {
-    let width =
-        |count: usize| count as f64 * (metrics.shelf_width() + metrics.gap()) - metrics.gap();
-    (width(context.scene.extent.shelves) - lock_w).max(width(lower_shelves(context).len()))
+/// Returns the width that the queues need, so that the shelves below them fit side by side.
+pub(super) fn lower_width(context: &Context<'_>, metrics: Metrics) -> f64 {
+    lower_shelves(context).len() as f64 * (metrics.shelf_width() + metrics.gap()) - metrics.gap()
 }
 
 pub(super) fn has_width(context: &Context<'_>, metrics: Metrics, columns: &Columns) -> bool {
-    let is_single = context.scene.extent.shelves.max(lower_shelves(context).len()) <= 1;
-    let lock_w = full_width(columns).w - columns.queues.w;
-    is_single || shelves_width(context, metrics, lock_w) <= columns.queues.w
+    let holds_lower =
+        lower_shelves(context).len() <= 1 || lower_width(context, metrics) <= columns.queues.w;
+    holds_lower && (columns.levels.w == 0.0 || columns.rows.right() <= metrics.width)
 }
 
 /// Returns the extent of the queues together with their locks.
-fn full_width(columns: &Columns) -> Rect {
-    columns.broker.inner(columns.queues.x - columns.broker.x, 0.0)
+fn full_width(metrics: Metrics, columns: &Columns) -> Rect {
+    Rect { w: columns.broker.right() - metrics.pad() - columns.queues.x, ..columns.queues }
+}
+
+/// Returns the distance from the top of the frames to the first queue and the first level.
+fn head(context: &Context<'_>, metrics: Metrics) -> f64 {
+    hosts::head(context, metrics) + levels::topic_height(context, metrics)
 }
 
 fn frame_height(context: &Context<'_>, metrics: Metrics) -> f64 {
-    hosts::head(context, metrics) + metrics.pad()
+    head(context, metrics) + metrics.pad()
 }
 
-fn shelves_height(metrics: Metrics) -> f64 {
-    metrics.strip_height() + RELEASE_GAP
+/// Returns the height that the column needs for some delay levels. The slaves lie below their frame.
+fn height_with_levels(context: &Context<'_>, metrics: Metrics, count: usize) -> f64 {
+    let has_slaves = !context.scene.slaves.is_empty();
+    let slaves_h = if has_slaves { metrics.strip_height() + metrics.gap() } else { 0.0 };
+    frame_height(context, metrics) + metrics.levels_height(count) + slaves_h
 }
 
 /// Returns the height of the table of delay levels with some rows.
@@ -78,8 +82,35 @@ fn ruler_height(metrics: Metrics, rows: usize) -> f64 {
     metrics.text_pad() + metrics.line() + rows as f64 * ruler::row_height(metrics) + metrics.pad()
 }
 
-fn ruler_width(metrics: Metrics, columns: &Columns) -> f64 {
-    full_width(columns).w - 2.0 * metrics.pad()
+/// Returns the number of rows that a lesson plans for its table in a band.
+fn planned_rows(context: &Context<'_>, metrics: Metrics, band: Rect) -> usize {
+    let usual_rows = ruler::usual_rows(metrics, band.w - 2.0 * metrics.pad());
+    if context.cue.is_first_screen() { 1 } else { usual_rows }
+}
+
+/// Returns the height that the column needs for the levels that are in use at the same time.
+fn planned_levels_height(context: &Context<'_>, metrics: Metrics) -> f64 {
+    let scene = context.scene;
+    let count = scene.extent.shelves.max(usize::from(!scene.shelves.is_empty()));
+    height_with_levels(context, metrics, count)
+}
+
+fn has_room_above_levels(
+    context: &Context<'_>,
+    metrics: Metrics,
+    columns: &Columns,
+    rows: usize,
+) -> bool {
+    let table_h = ruler_height(metrics, rows) + metrics.gap();
+    planned_levels_height(context, metrics) + table_h <= columns.broker.h
+}
+
+/// Returns the extent of a lesson's table: across the broker, unless the levels need all its height.
+fn table_band(context: &Context<'_>, metrics: Metrics, columns: &Columns) -> Rect {
+    let whole = columns.broker.inner(metrics.pad(), 0.0);
+    let has_room =
+        has_room_above_levels(context, metrics, columns, planned_rows(context, metrics, whole));
+    if has_room { whole } else { full_width(metrics, columns) }
 }
 
 /// Returns the height that the whole run needs.
@@ -101,19 +132,16 @@ pub(super) fn height(
         parts.push(metrics.line());
     }
 
-    if !scene.shelves.is_empty() {
-        parts.push(shelves_height(metrics));
-    }
     if has_ruler(context) && is_lesson && need == Need::Whole {
-        let usual_rows = ruler::usual_rows(metrics, ruler_width(metrics, columns));
-        let rows = if context.cue.is_first_screen() { 1 } else { usual_rows };
+        let rows = planned_rows(context, metrics, table_band(context, metrics, columns));
         parts.push(ruler_height(metrics, rows));
     }
     if !lower_shelves(context).is_empty() {
         parts.push(metrics.strip_height());
     }
-    frame_height(context, metrics) + parts.iter().map(|h| h + metrics.gap()).sum::<f64>()
-        - metrics.gap()
+
+    let queues_h = parts.iter().map(|h| h + metrics.gap()).sum::<f64>() - metrics.gap();
+    (frame_height(context, metrics) + queues_h).max(planned_levels_height(context, metrics))
 }
 
 /// The height that is still free.
@@ -140,7 +168,6 @@ impl Spare {
 /// The parts of the column that have room, and their heights.
 struct Contents {
     queues: Vec<usize>,
-    has_shelves: bool,
     has_lower: bool,
     below_tokens: f64,
     ruler_rows: usize,
@@ -184,38 +211,33 @@ impl Contents {
         for index in strongest(scene.queues.iter().map(|queue| queue.rank), 1) {
             items[index].0 = 0;
         }
-        let bands = [
-            (scene.shelves.iter().collect(), shelves_height(metrics)),
-            (lower_shelves(context), metrics.strip_height()),
-        ];
-        items.extend(bands.map(|(shelves, h): (Vec<&Shelf>, f64)| {
-            let rank = shelves.iter().map(|shelf| shelf.rank.clamp(1, IN_USE)).min();
-            rank.map_or((u32::MAX, 0.0), |rank| (rank, h + gap))
-        }));
+        let lower = lower_shelves(context).iter().map(|shelf| shelf.rank.clamp(1, IN_USE)).min();
+        items.extend(lower.map(|rank| (rank, metrics.strip_height() + gap)));
 
         let count_h = metrics.line() + gap;
         let mut queues = choose(&items, room, count_h);
         let used: f64 = queues.iter().map(|index| items[*index].1).sum();
-        let mut has_band =
-            |index: usize| queues.pop_if(|last| *last == index).is_some() && items[index].1 > 0.0;
-        let has_lower = has_band(scene.queues.len() + 1);
-        let has_shelves = has_band(scene.queues.len());
+        let has_lower = queues.pop_if(|last| *last == scene.queues.len()).is_some();
 
         let spare = room - used - if queues.len() < scene.queues.len() { count_h } else { 0.0 };
-        Self { queues, has_shelves, has_lower, below_tokens, ruler_rows: 0, spare: Spare(spare) }
+        Self { queues, has_lower, below_tokens, ruler_rows: 0, spare: Spare(spare) }
     }
 
     /// Adds the words below the tokens and the table of delay levels, as far as they have room.
     fn grow(&mut self, context: &Context<'_>, metrics: Metrics, columns: &Columns) {
         let scene = context.scene;
-        let most_rows = if self.has_shelves && has_ruler(context) {
-            ruler::rows(metrics, &scene.ruler, ruler_width(metrics, columns))
+        let most_rows = if context.cue.is_lesson && has_ruler(context) {
+            let band = table_band(context, metrics, columns);
+            let all = ruler::rows(metrics, &scene.ruler, band.w - 2.0 * metrics.pad());
+            let is_beside_levels = band.x >= columns.queues.x;
+            let fits = |rows: &usize| {
+                is_beside_levels || has_room_above_levels(context, metrics, columns, *rows)
+            };
+            (1..=all).rfind(fits).unwrap_or(0)
         } else {
             0
         };
-        if context.cue.is_lesson {
-            self.add_ruler_rows(metrics, most_rows.min(1));
-        }
+        self.add_ruler_rows(metrics, most_rows.min(1));
 
         let used = self.queues.iter().filter(|index| scene.queues[**index].is_used()).count();
         for below in [context.labels_height(metrics), context.below_tokens(metrics, Need::Whole)] {
@@ -251,16 +273,35 @@ impl Stack {
     ) -> Self {
         let scene = context.scene;
         let gap = metrics.gap();
-        let wide = full_width(columns);
         let mut contents = Contents::least(context, metrics, columns);
         contents.grow(context, metrics, columns);
-        let Contents { queues, has_shelves, has_lower, below_tokens, ruler_rows, mut spare } =
-            contents;
+        let Contents { queues, has_lower, below_tokens, ruler_rows, mut spare } = contents;
 
-        let head = hosts::head(context, metrics);
+        let table = table_band(context, metrics, columns);
+        let is_above_levels = ruler_rows > 0 && table.x < columns.queues.x;
+        let above_levels =
+            if is_above_levels { ruler_height(metrics, ruler_rows) + gap } else { 0.0 };
+
+        let room = columns.broker.h - above_levels - height_with_levels(context, metrics, 0);
+        let shown_levels = levels::shown(context, metrics, room);
+        let mut levels_h = above_levels + height_with_levels(context, metrics, shown_levels.len());
+
+        let line_h = ruler::line_height(metrics) + gap;
+        let has_ruler_line = has_ruler(context)
+            && !context.cue.is_lesson
+            && levels_h + line_h <= columns.broker.h
+            && spare.take(line_h);
+        levels_h += if has_ruler_line { line_h } else { 0.0 };
+
+        // The first queue is level with the first delay level, or else with its consumer.
+        let head = head(context, metrics);
         let own_line = head + metrics.head() + metrics.token.1 / 2.0;
-        let mut lead =
-            spare.share(if has_shelves { 0.0 } else { alignment.first_line - own_line }, 1);
+        let (wanted_line, wanted_h) = if shown_levels.is_empty() {
+            (alignment.first_line, alignment.height)
+        } else {
+            (0.0, 0.0)
+        };
+        let mut lead = spare.share(wanted_line - own_line, 1);
 
         let is_used = |index: &usize| scene.queues[*index].is_used();
         let stretches = queues.array_windows().filter(|[a, b]| is_used(a) && is_used(b)).count();
@@ -268,8 +309,9 @@ impl Stack {
             spare.share(alignment.pitch - metrics.strip_height() - below_tokens - gap, stretches);
 
         let has_hint = context.message_hints().next().is_some() && spare.take(metrics.line() + gap);
-        let margin = spare.share((alignment.height - (columns.broker.h - spare.0)) / 2.0, 2);
+        let margin = spare.share((wanted_h - (columns.broker.h - spare.0)) / 2.0, 2);
         lead += margin;
+        let beside_levels = spare.share((levels_h - (columns.broker.h - spare.0)).ceil(), 1);
 
         // The playground's controls stay at the top.
         let mut rest = columns.broker;
@@ -284,11 +326,8 @@ impl Stack {
         let mut next =
             |column: Rect, h: f64, space: f64| Rect { y: rest.take_top(h + space).y, h, ..column };
 
-        // Only a lesson needs the width above the locks, where the wire of a refusal can pass.
-        let above_locks = if context.cue.is_lesson { wide } else { columns.queues };
-        let ruler = (ruler_rows > 0).then(|| next(wide, ruler_height(metrics, ruler_rows), gap));
-        let shelves =
-            has_shelves.then(|| next(above_locks, metrics.strip_height(), gap + RELEASE_GAP));
+        let mut ruler =
+            (ruler_rows > 0).then(|| next(table, ruler_height(metrics, ruler_rows), gap));
 
         let mut placed = Vec::new();
         for (position, index) in queues.iter().enumerate() {
@@ -307,13 +346,21 @@ impl Stack {
         let mut lower =
             (has_lower && !has_slaves).then(|| next(columns.queues, metrics.strip_height(), gap));
         let hint = has_hint.then(|| next(columns.queues, metrics.line(), gap));
-        let bottom = next(wide, 0.0, margin + metrics.pad()).y - gap + margin + metrics.pad();
+        next(table, 0.0, beside_levels);
+        if has_ruler_line {
+            // The wires to the consumers may pass below the locks.
+            let line = columns.levels.union(&columns.queues);
+            ruler = Some(next(line, ruler::line_height(metrics), gap));
+        }
+        let bottom = next(table, 0.0, margin + metrics.pad()).y - gap + margin + metrics.pad();
         if has_slaves {
             lower = Some(next(columns.queues, metrics.strip_height(), 0.0));
         }
 
         let zone = Rect { y: top, h: bottom - top, ..columns.broker };
-        Self { zone, queues: placed, ruler, shelves, count, hint, lower }
+        let levels_y = top + hosts::head(context, metrics) + above_levels;
+        let levels = (shown_levels, columns.levels.below(levels_y));
+        Self { zone, queues: placed, ruler, levels, count, hint, lower }
     }
 
     /// Returns the height of the middle of a queue's tokens, unless it has none.
@@ -332,11 +379,11 @@ impl Stack {
         let Context { scene, cue, .. } = *context;
         hosts::draw(context, picture, self.zone, routing_w);
 
-        if let Some(rect) = self.ruler.filter(|_| cue.parts.delay_levels) {
-            draw_ruler(context, picture, rect);
-        }
-        if let Some(band) = self.shelves.filter(|_| cue.parts.delay_levels) {
-            draw_shelves(context, picture, &Vec::from_iter(&scene.shelves), band);
+        if cue.parts.delay_levels {
+            if let Some(rect) = self.ruler {
+                draw_ruler(context, picture, rect);
+            }
+            levels::draw(context, picture, &self.levels.0, self.levels.1);
         }
         for (index, rect) in &self.queues {
             context.queue(picture, &scene.queues[*index], *rect);
@@ -381,10 +428,11 @@ fn draw_ruler(context: &Context<'_>, picture: &mut Picture, card: Rect) {
     let metrics = picture.metrics;
     let labels = context.labels;
     picture.start_decoration();
+    if !context.cue.is_lesson {
+        return ruler::draw(picture, &context.scene.ruler, card);
+    }
+
     picture.add(Shape::Panel("zone is-table", metrics.pad()), card);
-
-    picture.anchor(Anchor::Levels, card);
-
     let title = metrics.title_line(card);
     let mut table = card.below(title.bottom() + 4.0).inner(metrics.pad(), 0.0);
     let mut names = vec![labels.delay_levels().into()];
@@ -392,7 +440,7 @@ fn draw_ruler(context: &Context<'_>, picture: &mut Picture, card: Rect) {
         let rest = Rect { h: 2.0 * metrics.line(), ..table.take_right(metrics.line()) };
         picture.label(rest, Style::Note, Align::End, "…");
     } else {
-        names.insert(0, labels.joined(labels.delay_levels(), "SCHEDULE_TOPIC_XXXX").into());
+        names.insert(0, labels.joined(labels.delay_levels(), levels::SCHEDULE_TOPIC).into());
     }
 
     picture.text(title, Style::Strong, Align::Start, &names);

@@ -6,6 +6,7 @@ use crate::diagram::geometry::Rect;
 use crate::diagram::layout::metrics::USUAL_TOKEN;
 use crate::diagram::layout::{Area as _, Context, Metrics, Style, ruler};
 use crate::diagram::outline::OPEN_ROOM;
+use crate::diagram::processed_text::ProcessedText;
 
 /// The tokens of a queue and of a row that larger tokens must leave visible, and the most that get room.
 const NEEDED_IN_QUEUE: usize = 6;
@@ -24,6 +25,10 @@ const MAX_EXTRA_GAP: f64 = 40.0;
 
 /// The widths of a tile for its title with a short status, with a usual one, and with a long one.
 const TITLE_EM: [f64; 3] = [14.0, 17.0, 21.0];
+/// The space for the wires from the delay levels to the queues.
+const RELEASE_EM: f64 = 2.2;
+/// The width that a queue has beside its title, for its padding and a short status.
+const STATUS_EM: f64 = 6.0;
 const WIDE_TASK_EM: f64 = 3.0;
 /// The width of a consumer's name beside a scene's control.
 const NAME_EM: f64 = 2.0;
@@ -34,8 +39,9 @@ pub(super) struct Columns {
     pub has_room: bool,
     pub producers: Rect,
     pub routing: Rect,
-    /// The broker's frame, and the queues and the locks in it.
+    /// The broker's frame, and the delay levels, the queues and the locks in it.
     pub broker: Rect,
+    pub levels: Rect,
     pub queues: Rect,
     pub locks: Rect,
     /// These two begin below their tabs and their switch.
@@ -45,6 +51,8 @@ pub(super) struct Columns {
 
 /// The widths that the content decides.
 struct Widths {
+    /// 0 without delay levels.
+    levels: f64,
     queues: f64,
     consumers: f64,
     rows: f64,
@@ -63,6 +71,10 @@ fn widen(column: &mut f64, spare: &mut f64, wanted: f64) -> bool {
 }
 
 impl Widths {
+    fn levels(&mut self, wanted: f64) -> bool {
+        self.levels == 0.0 || widen(&mut self.levels, &mut self.spare, wanted)
+    }
+
     fn queues(&mut self, wanted: f64) -> bool {
         widen(&mut self.queues, &mut self.spare, wanted)
     }
@@ -86,15 +98,18 @@ impl Widths {
             if is_playground { (OPEN_ROOM, NEEDED_IN_ROW) } else { (longest, scene.longest_row) };
         let queue_w = |count: usize| sizes.queues.strip_width(count.min(in_queue).max(1));
         let row_w = |count: usize| sizes.rows.strip_width(count.min(in_row).max(1));
+        let in_level = scene.shelves.iter().map(|shelf| shelf.strip.final_len).max().unwrap_or(0);
+        let level_w = |count: usize| sizes.queues.level_width(count.min(in_level).max(1));
         let [short, usual, long] = TITLE_EM.map(|em| em * px);
 
-        // In the playground, no addition may move a column.
-        let shelves_w = broker_column::shelves_width(context, sizes.queues, lock_w);
+        // In the playground, dead letters and slaves must not move a column.
+        let lower_w = broker_column::lower_width(context, sizes.queues);
         let has_least = [
             self.queues(queue_w(2)),
             self.rows(row_w(2)),
-            is_playground || self.queues(shelves_w),
-            self.queues(queue_w(3)),
+            is_playground || self.queues(lower_w),
+            self.levels(level_w(2)),
+            self.queues(queue_w(3)) || self.levels > 0.0,
         ];
 
         let has_caches = is_playground || scene.extent.work.cache_rows > 0;
@@ -105,9 +120,6 @@ impl Widths {
             self.queues(short),
             self.rows(short),
         ];
-        if !is_playground {
-            has_all.push(self.queues(scene.extent.shelves as f64 * usual - lock_w));
-        }
         if scene.extent.readers > 1 {
             has_all.extend([self.queues(usual), self.rows(usual), self.rows(long)]);
         }
@@ -115,10 +127,15 @@ impl Widths {
 
         if is_playground {
             self.consumers(sizes.consumers.strip_width(PLAYGROUND_THREADS));
+            self.levels(level_w(NEEDED_IN_ROW));
         } else {
             self.queues(usual);
+            self.levels(level_w(NEEDED_IN_ROW));
+            let titles =
+                scene.queues.iter().map(|queue| sizes.queues.measure(Style::Strong, &queue.title));
+            self.queues(titles.fold(0.0, f64::max) + STATUS_EM * px);
             if broker_column::has_ruler(context) && !context.cue.is_first_screen() {
-                let frame_w = 2.0 * sizes.queues.pad() - lock_w;
+                let frame_w = 2.0 * sizes.queues.pad() - lock_w - self.levels;
                 for em in ruler::USUAL_WIDTHS_EM.into_iter().rev() {
                     self.queues(em * px + frame_w);
                 }
@@ -151,7 +168,9 @@ impl Columns {
         let routing_w = routing_width(context, metrics).max(gap);
         let lock_w = lock_width(context, metrics);
         let leg_w = hosts::leg_width(context, metrics);
-        let frame_w = 2.0 * (metrics.pad() + leg_w) + lock_w;
+        let has_levels = !context.scene.shelves.is_empty();
+        let release_w = if has_levels { RELEASE_EM * metrics.px } else { 0.0 };
+        let frame_w = 2.0 * (metrics.pad() + leg_w) + release_w + lock_w;
 
         let controls_w = match context.consumer_control_width(metrics) {
             Some(control_w) => control_w + NAME_EM * metrics.px + 2.0 * metrics.pad(),
@@ -159,12 +178,16 @@ impl Columns {
             None => 0.0,
         };
         let mut widths = Widths {
+            levels: if has_levels { metrics.level_width(1) } else { 0.0 },
             queues: metrics.strip_width(1),
             consumers: sizes.consumers.task_width().max(controls_w),
-            rows: sizes.rows.strip_width(1),
+            rows: sizes
+                .rows
+                .strip_width(1)
+                .max(metrics.measure(Style::Heading, ProcessedText(context.text.0).title()).ceil()),
             spare: area.w - producers_w - routing_w - frame_w - 2.0 * gap,
         };
-        widths.spare -= widths.queues + widths.consumers + widths.rows;
+        widths.spare -= widths.levels + widths.queues + widths.consumers + widths.rows;
         let has_room = widths.grow(context, sizes, lock_w) && widths.spare >= 0.0;
 
         // In a small diagram, texts need the rest more than the gaps do.
@@ -178,7 +201,7 @@ impl Columns {
 
         let producers = area.take_left(producers_w);
         let routing = area.take_left(routing_w + extra);
-        let broker = area.take_left(widths.queues + frame_w).inner(leg_w, 0.0);
+        let broker = area.take_left(widths.levels + widths.queues + frame_w).inner(leg_w, 0.0);
         area.take_left(gap + extra);
         area.take_top(headings::tabs_height(context, metrics));
         let mut consumers = area.take_left(widths.consumers);
@@ -187,10 +210,12 @@ impl Columns {
 
         let mut locks = broker;
         locks.take_left(metrics.pad());
+        let levels = locks.take_left(widths.levels);
+        locks.take_left(release_w);
         let queues = locks.take_left(widths.queues);
         let rows = area.take_left(widths.rows);
         locks.w = if lock_w > 0.0 { locks.w } else { 0.0 };
-        Self { has_room, producers, routing, broker, queues, locks, consumers, rows }
+        Self { has_room, producers, routing, broker, levels, queues, locks, consumers, rows }
     }
 }
 
@@ -214,14 +239,16 @@ fn producers_width(context: &Context<'_>, metrics: Metrics) -> f64 {
     if let Some(control_w) = context.producer_control_width(metrics) {
         return control_w + 2.0 * metrics.pad();
     }
-    if metrics.width < ROOMY_WIDTH {
-        return 4.8 * px;
-    }
 
     let has_list = scene.has_send_lists && context.is_simple;
+    let least_em = match has_list {
+        _ if metrics.width < ROOMY_WIDTH => 4.8,
+        true => 9.6,
+        false => 6.4,
+    };
     let names = scene.producer_names.iter().map(|name| metrics.measure(Style::Strong, name));
     let name_w = (names.fold(0.0, f64::max) + px).min(8.0 * px);
-    name_w.max(px * if has_list { 9.6 } else { 6.4 })
+    name_w.max(least_em * px)
 }
 
 fn routing_width(context: &Context<'_>, metrics: Metrics) -> f64 {

@@ -63,7 +63,9 @@ impl Context<'_> {
     /// Returns the distance from the top of a consumer to its first slot.
     pub(super) fn consumer_head(&self, metrics: Metrics) -> f64 {
         let (above, line_h) = self.consumer_title(metrics);
-        above + line_h + if self.cue.playground.is_some() { 8.0 } else { metrics.pad() }
+        above
+            + line_h
+            + if self.cue.playground.is_some() { metrics.gap().min(8.0) } else { metrics.pad() }
     }
 
     pub(super) fn slim_consumer_height(&self, metrics: Metrics) -> f64 {
@@ -150,7 +152,7 @@ impl Context<'_> {
     pub(super) fn local_offset(&self, picture: &mut Picture, consumer: &Consumer, tile: Rect) {
         let Some(status) = &consumer.local_offset else { return };
         let metrics = picture.metrics;
-        let mut line = tile.grown(-metrics.pad()).take_bottom(metrics.line());
+        let mut line = tile.inner(metrics.pad(), metrics.gap()).take_bottom(metrics.line());
 
         offsets::local_marker(picture, line.take_left(8.0));
         picture.status(line, Align::Start, status);

@@ -9,12 +9,14 @@ use crate::diagram::layout::{
     Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Slot, Style,
 };
 use crate::diagram::processed_text::ProcessedText;
-use crate::diagram::scene::Words;
+use crate::diagram::scene::{ShelfKind, Words};
 
 /// The height that the playground's columns fill at most. They keep their top while they grow.
 const PLAYGROUND_HEIGHT: f64 = 600.0;
 /// A lower diagram has the least margins.
 const ROOMY_HEIGHT: f64 = 440.0;
+/// The width of the queues' heading with its stepper.
+const QUEUES_EM: f64 = 11.6;
 /// The space below a heading or a control.
 const GAP: f64 = 8.0;
 
@@ -131,7 +133,16 @@ pub(super) fn draw_with_controls(context: &Context<'_>, picture: &mut Picture, c
     };
     let heading = |column: Rect| line_above(Rect { y: columns.broker.y, ..column });
 
-    let queues = Rect { w: columns.locks.x - columns.broker.x, ..columns.broker };
+    let mut queues = Rect { w: columns.locks.x - columns.broker.x, ..columns.broker };
+    if columns.levels.w > 0.0 {
+        let levels = heading(
+            queues.take_left((columns.queues.x - queues.x).min(queues.w - QUEUES_EM * metrics.px)),
+        );
+        if scene.shelves.iter().any(|shelf| matches!(shelf.kind, ShelfKind::Delay(1..))) {
+            let title = [labels.delay_levels().into()];
+            picture.optional_text(levels, Style::Heading, Align::Start, &title);
+        }
+    }
     context.heading(picture, heading(queues), Slot::Queues);
     context.heading(picture, heading(columns.consumers), Slot::Consumers);
     picture.text(heading(columns.locks), Style::Heading, Align::Middle, &lock_headings(context));

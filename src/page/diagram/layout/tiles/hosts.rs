@@ -8,11 +8,11 @@ use crate::diagram::scene::{Host, Status};
 pub(super) const PROXY_GAP: f64 = 4.0;
 const PROXY_LEG_EM: f64 = 1.5;
 
-/// Whether the broker has a line with its name. In a lesson, the column's heading is enough, unless a
-/// host fails, or the broker is inside a proxy and no shelves need the height.
-fn has_broker_line(context: &Context<'_>) -> bool {
+/// Whether the broker has a line with its name. A lesson and a short phone do without, unless a host
+/// fails, or the broker is inside a proxy and no shelves need the height.
+fn has_broker_line(context: &Context<'_>, metrics: Metrics) -> bool {
     let scene = context.scene;
-    !context.cue.is_lesson
+    !context.cue.is_lesson && !metrics.is_short()
         || scene.extent.has_host_fault
         || scene.extent.proxies > 0 && scene.shelves.is_empty()
 }
@@ -21,12 +21,12 @@ fn has_broker_line(context: &Context<'_>) -> bool {
 pub(super) fn height(context: &Context<'_>, metrics: Metrics) -> f64 {
     let proxies =
         if context.routing_proxy(metrics).is_some() { 0 } else { context.scene.extent.proxies };
-    (usize::from(has_broker_line(context)) + proxies) as f64 * context.host_height(metrics)
+    (usize::from(has_broker_line(context, metrics)) + proxies) as f64 * context.host_height(metrics)
 }
 
 /// Returns the distance from the top of the frames to their first tile.
 pub(super) fn head(context: &Context<'_>, metrics: Metrics) -> f64 {
-    height(context, metrics) + if has_broker_line(context) { 0.0 } else { metrics.pad() }
+    height(context, metrics) + if has_broker_line(context, metrics) { 0.0 } else { metrics.pad() }
 }
 
 /// Returns the width of the proxy's frame on one side of the broker. Only a wide lesson has that.
@@ -63,7 +63,7 @@ pub(super) fn draw(context: &Context<'_>, picture: &mut Picture, mut zone: Rect,
 
     let Some(broker) = scene.brokers.first() else { return };
     context.host_panel(picture, broker, zone);
-    if !has_broker_line(context) {
+    if !has_broker_line(context, metrics) {
         return;
     }
 

@@ -94,7 +94,9 @@ impl Context<'_> {
 
         let mut texts = line.centred(line.w - TEXT_GAP, 2.0 * (metrics.line() + 2.0));
         picture.anchor(Anchor::LockText(queue.queue, reader.group), texts);
-        picture.status(texts.take_top(metrics.line()), Align::Start, &lock.left);
+        // The ring shows the time too.
+        let left = texts.take_top(metrics.line());
+        picture.optional_text(left, lock.left.tone.into(), Align::Start, &lock.left.words);
         picture.status(texts.take_bottom(metrics.line()), Align::Start, &lock.note);
     }
 

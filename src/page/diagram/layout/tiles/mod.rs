@@ -11,6 +11,7 @@ mod consumer_form;
 mod headings;
 mod horizontal;
 mod hosts;
+mod levels;
 mod locks;
 mod plan;
 mod processed;

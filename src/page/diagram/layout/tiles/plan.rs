@@ -77,7 +77,6 @@ fn is_small_system(context: &Context<'_>, metrics: Metrics) -> bool {
         && (scene.group_tabs.is_empty() || has_room_for_tabs)
         && extent.masters <= 1
         && extent.proxies <= 1
-        && (context.cue.is_lesson || extent.shelves <= 1)
         && (!is_playground || metrics.is_vertical || metrics.width >= MIN_PLAYGROUND_WIDTH)
 }
 

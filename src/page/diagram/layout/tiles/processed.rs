@@ -4,7 +4,8 @@ use crate::base::message::MessageState;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::panel::{verdict, verdict_sign_width};
 use crate::diagram::layout::{
-    Align, Anchor, Area as _, Context, Metrics, Picture, Shape, Style, strip, width,
+    Align, Anchor, Area as _, Context, Detail, Metrics, Picture, Shape, Spacing, Style, strip,
+    width,
 };
 use crate::diagram::scene::{Earlier, Row, Tone};
 use crate::i18n::live::LiveText;
@@ -14,7 +15,11 @@ pub(super) const MAX_ROW_LINES: usize = 3;
 /// The space between two small tokens, and that for their marks above them.
 const SMALL_GAP: f64 = 8.0;
 /// The height of a line of small tokens on a phone.
-const PHONE_STRIP_H: f64 = 32.0;
+const PHONE_STRIP_H: f64 = 33.0;
+/// The most of that line that names the consumer group, if there are several.
+const READER_FRACTION: f64 = 0.4;
+/// The size of its tokens.
+const PHONE_TOKEN: (f64, f64) = (34.0, 26.0);
 
 impl Metrics {
     /// Height of a row's tile with some lines of tokens.
@@ -57,7 +62,10 @@ impl Context<'_> {
         picture.add(Shape::Letter(row.series.clone(), row.hue), title.take_left(letter_w));
         title.take_left(8.0);
         if has_verdict_line {
-            picture.label(title, Style::Strong, Align::Start, &row.title);
+            // Beside the letter, a reader's name is enough to tell the rows apart.
+            let names = [&row.title, &row.reader].into_iter().filter(|name| !name.is_empty());
+            let names: Vec<_> = names.map(|name| name.as_str().into()).collect();
+            picture.text(title, Style::Strong, Align::Start, &names);
         } else {
             name_and_verdict(picture, row, title);
         }
@@ -95,24 +103,34 @@ impl Context<'_> {
         picture.add(Shape::Panel("card", metrics.px * 0.6), rect);
         picture.anchor(Anchor::Row(index), rect);
         let mut line = rect.take_top(metrics.small_strip()).inner(metrics.pad(), 0.0);
-        let mut strip = line.take_left(line.w * 0.55);
+        let fraction = if self.scene.rows.len() == 1 { 0.64 } else { 0.55 };
+        let mut strip = line.take_left(line.w * fraction);
         let side = metrics.title();
         let letter = strip.take_left(side).centred(side, side);
         picture.add(Shape::Letter(row.series.clone(), row.hue), letter);
-        strip.take_left(metrics.pad());
-        let entries: Vec<_> =
-            row.strip.chips.iter().map(|chip| (chip.name.label.to_string(), chip.state)).collect();
-        for (chip, cell) in
-            row.strip.chips.iter().rev().zip(small_tokens(picture, &entries, row.hue, strip))
-        {
-            picture.anchor(Anchor::Processed(row.group, chip.name.msg), cell);
+        if !row.reader.is_empty() {
+            let widths =
+                self.scene.rows.iter().map(|row| metrics.measure(Style::Note, &row.reader));
+            let name_w = widths.fold(0.0, f64::max).min(strip.w * READER_FRACTION).ceil();
+            strip.take_left(metrics.pad() / 2.0);
+            picture.label(strip.take_left(name_w), Style::Note, Align::Start, &row.reader);
         }
+
+        let small =
+            Metrics { detail: Detail::Strips, ..metrics.with_token(PHONE_TOKEN, Spacing::Tight) };
+        picture.with_metrics(small, |picture| {
+            // The marks of the tokens need the room above them.
+            let band = strip.take_bottom(PHONE_TOKEN.1 + 2.0);
+            let cells = strip::window(picture, &row.strip, band, strip::ONE_LINE);
+            self.processed_messages(picture, row, &cells);
+        });
         verdict(picture, line.inner(4.0, 0.0), Align::Start, &row.status);
         if let Some(earlier) = &row.earlier {
             let mut line = rect.take_top(metrics.small_strip()).inner(metrics.pad(), 0.0);
-            let mut strip = line.take_left(line.w * 0.55);
+            let mut strip = line.take_left(line.w * fraction);
             strip.take_left(side + metrics.pad());
-            self.earlier_entries(picture, earlier, row.hue, strip);
+            let lower = Rect { y: strip.y + SMALL_GAP / 2.0 - 1.0, ..strip };
+            self.earlier_entries(picture, earlier, row.hue, lower);
             picture.label(
                 line.inner(metrics.gap(), 0.0),
                 Style::Note,
@@ -169,7 +187,7 @@ fn name_and_verdict(picture: &mut Picture, row: &Row, mut line: Rect) {
             &[row.title.as_str().into()],
         ) {
             0.0 => picture.label(
-                Rect { w: room.w.max(0.4 * line.w), ..line },
+                Rect { w: line.w - sign_w, ..line },
                 Style::Strong,
                 Align::Start,
                 &row.reader,
@@ -180,7 +198,15 @@ fn name_and_verdict(picture: &mut Picture, row: &Row, mut line: Rect) {
         return verdict(picture, line, Align::End, &row.status);
     }
 
-    let used = picture.label(line, Style::Strong, Align::Start, &row.title);
+    let used = match picture.optional_text(
+        line,
+        Style::Strong,
+        Align::Start,
+        &[row.title.as_str().into()],
+    ) {
+        0.0 => picture.label(line, Style::Strong, Align::Start, &row.reader),
+        used => used,
+    };
     line.take_left(used);
     if verdict_w <= line.w {
         line.take_left(gap);
@@ -188,13 +214,13 @@ fn name_and_verdict(picture: &mut Picture, row: &Row, mut line: Rect) {
     }
 }
 
-/// Draws the last entries that fit a line. Returns their places, from the last to the first.
+/// Draws the last entries that fit a line.
 fn small_tokens(
     picture: &mut Picture,
     entries: &[(String, MessageState)],
     hue: u8,
     mut line: Rect,
-) -> Vec<Rect> {
+) {
     let metrics = picture.metrics;
     let (least_w, h) = metrics.cached_token();
     let h = h.min(line.h - SMALL_GAP);
@@ -207,12 +233,9 @@ fn small_tokens(
         picture.add(Shape::Sliver(hue), edge.centred(SMALL_GAP / 2.0, metrics.px));
     }
 
-    let mut cells = Vec::new();
     for (label, state) in &entries[entries.len() - count..] {
         let cell = line.take_left(w).centred(w, h);
         line.take_left(SMALL_GAP);
         picture.add(Shape::Sample(label.clone(), hue, *state), cell);
-        cells.insert(0, cell);
     }
-    cells
 }

@@ -1,6 +1,9 @@
 //! The tile of a producer.
 
+use lockstep_analysis::order::Link;
+
 use crate::diagram::geometry::Rect;
+use crate::diagram::layout::dice;
 use crate::diagram::layout::{
     Align, Anchor, Area as _, Context, Glyph, Metrics, Picture, Shape, Slot, Style,
 };
@@ -65,7 +68,13 @@ impl Context<'_> {
 
         let title = self.with_role(metrics, self.text.producer(), &producer.name);
         if rect.h + 0.5 < metrics.least_producer_height() {
-            return Self::title(picture, rect.inner(metrics.pad(), 0.0), &title, &producer.status);
+            let mut line = rect.inner(metrics.pad(), 0.0);
+            if metrics.is_vertical
+                && self.scene.weak_links.iter().any(|link| *link != Link::Consumer)
+            {
+                line.take_right(dice::width(metrics) - metrics.pad());
+            }
+            return Self::title(picture, line, &title, &producer.status);
         }
 
         let mut rest = rect.inner(4.0, metrics.pad());

@@ -79,10 +79,7 @@ impl Context<'_> {
             flag.map_or_else(|| self.queue_status(queue), |(flag, ..)| flag.status.clone());
         Self::title(picture, metrics.title_line(rect), &queue.title, &status);
 
-        free_slots(
-            picture,
-            &cells[cells.partition_point(|cell| cell.position < queue.strip.len)..],
-        );
+        free_slots(picture, &cells, queue.strip.len);
         self.stored_messages(picture, queue, &cells);
         if let Some((flag, pole, room)) = flag {
             draw_flag(picture, flag, pole, room);
@@ -98,7 +95,8 @@ impl Context<'_> {
     /// Draws the offset or the state of each message below its token.
     fn labels(&self, picture: &mut Picture, queue: &QueueRow, cells: &[Cell<'_>], line: Rect) {
         let metrics = picture.metrics;
-        let has_offsets = self.cue.parts.offsets || queue.brokers_view.is_some();
+        let is_selected = self.cue.selected == Some(Subject::Queue(queue.queue));
+        let has_offsets = self.cue.parts.offsets || is_selected || queue.brokers_view.is_some();
 
         // Neighbouring words must not run together, or touch the pole of a flag.
         let room = metrics.token.0 + metrics.gap() - 6.0;
@@ -238,10 +236,10 @@ fn draw_flag(picture: &mut Picture, flag: &Flag, pole: Rect, room: Rect) {
     }
 }
 
-/// Draws the positions behind the newest message. A click on them selects the queue below.
-fn free_slots(picture: &mut Picture, cells: &[Cell<'_>]) {
+/// Draws the positions behind a queue's `len` messages. A click on them selects the queue below.
+pub(super) fn free_slots(picture: &mut Picture, cells: &[Cell<'_>], len: usize) {
     let queue = picture.subject.take();
-    for (cell, class) in cells.iter().zip(FREE_SLOTS) {
+    for (cell, class) in cells.iter().filter(|cell| cell.position >= len).zip(FREE_SLOTS) {
         picture.add(Shape::Panel(class, cell.rect.h * 0.17), cell.rect);
     }
     picture.subject = queue;

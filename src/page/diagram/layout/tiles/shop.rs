@@ -27,13 +27,12 @@ const HINT_FROM_EM: f64 = 14.0;
 const CELL_LINES: usize = 3;
 
 impl Context<'_> {
-    /// Returns the width of the routing cells, or 0 if they are not beside their buttons.
+    /// Returns the width of the routing cells, or 0 if they are not beside their buttons. Delay levels
+    /// need that width more.
     pub(super) fn cells_width(&self, metrics: Metrics) -> f64 {
-        if metrics.width >= WIDE_DIAGRAM_EM * metrics.px && !self.scene.routing_cells.is_empty() {
-            CELLS_EM * metrics.px
-        } else {
-            0.0
-        }
+        let has_room =
+            metrics.width >= WIDE_DIAGRAM_EM * metrics.px && self.scene.shelves.is_empty();
+        if has_room && !self.scene.routing_cells.is_empty() { CELLS_EM * metrics.px } else { 0.0 }
     }
 
     pub(super) fn shop_width(&self, metrics: Metrics) -> f64 {
@@ -187,7 +186,9 @@ fn routing_cell(picture: &mut Picture, cell: &RoutingCell, rect: Rect) {
     picture.anchor(Anchor::RoutingCell(cell.series.clone()), rect);
 
     let lines = ((rect.h / metrics.line()) as usize).clamp(1, CELL_LINES);
-    let steps = &cell.steps[cell.steps.len().saturating_sub(lines)..];
+    let former = cell.former.as_ref().filter(|_| lines > 1);
+    let step_count = lines - usize::from(former.is_some());
+    let steps = &cell.steps[cell.steps.len().saturating_sub(step_count)..];
     let mut rest = rect.centred(rect.w - PADDING, lines as f64 * metrics.line());
     for (index, RoutingStep { name, value }) in steps.iter().enumerate() {
         let is_result = index + 1 == steps.len() && !cell.summaries.is_empty();
@@ -196,6 +197,9 @@ fn routing_cell(picture: &mut Picture, cell: &RoutingCell, rect: Rect) {
         let mut line = rest.take_top(metrics.line());
         line.w -= picture.label(line, style, Align::End, value);
         picture.optional_text(line, Style::Note, Align::Start, &[name.as_str().into()]);
+    }
+    if let Some(former) = former {
+        picture.label(rest.take_top(metrics.line()), Style::Note, Align::End, former);
     }
 }
 

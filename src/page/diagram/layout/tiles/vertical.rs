@@ -2,10 +2,12 @@
 //! two columns, so that a queue, its lock and its owner can share one.
 
 mod heights;
+mod playground;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
 use self::heights::Heights;
+pub(super) use self::playground::place as place_playground;
 use super::hosts;
 use crate::diagram::geometry::Rect;
 use crate::diagram::layout::boxes::{Area as _, strongest};
@@ -17,16 +19,21 @@ use crate::diagram::scene::{
 };
 
 const COLUMNS: usize = 2;
-/// The number of rows of the Processed column in the playground.
-const PLAYGROUND_ROWS: usize = 3;
+/// The most rows of the Processed column that have one line each.
+const COMPACT_ROWS: usize = 3;
 const MARGIN: f64 = 8.0;
 /// The space between the broker's frame and its tiles.
 const FRAME: f64 = 4.0;
-/// Heights of the bands for the producers, for routes, for locks and for bare wires.
+/// The space above the first band.
+const TOP: f64 = 4.0;
+/// Heights of the bands for the producers, for routes, for locks and for bare wires, and of the last
+/// two on a short phone.
 const PRODUCER_H: f64 = 32.0;
 const ROUTING_H: f64 = 40.0;
 const LOCK_H: f64 = 46.0;
 const WIRE_H: f64 = 18.0;
+const SHORT_LOCK_H: f64 = 42.0;
+const SHORT_WIRE_H: f64 = 12.0;
 /// The height that the wires of several consumer groups add below their locks.
 const CROSSING_H: f64 = 12.0;
 /// Width of a route with its key.
@@ -60,8 +67,7 @@ fn are_shelves_last(scene: &Scene) -> bool {
 
 /// Places everything. If the bands need more height than the area has, the picture grows.
 pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
-    let (scene, cue, metrics) = (context.scene, context.cue, picture.metrics);
-    let gap = metrics.gap();
+    let Context { scene, cue, .. } = *context;
     let shelves = all_shelves(scene);
     let shows_shelves = shelves.iter().any(|shelf| match shelf.kind {
         ShelfKind::Delay(_) => cue.parts.delay_levels,
@@ -70,10 +76,13 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     });
     let shown_consumers = shown_consumers(context, COLUMNS + 1);
 
-    let mut heights = Heights::least(context, picture, shown_consumers.len());
+    let least = |metrics| Heights::least(context, metrics, shown_consumers.len());
+    let metrics = picture.metrics.fitted(|metrics| least(metrics).total);
+    let gap = metrics.gap();
+    let mut heights = least(metrics);
     heights.fill(context, metrics);
-    picture.metrics.height = metrics.height.max(heights.total);
-    let mut area = Rect { x: MARGIN, y: MARGIN, w: metrics.width - 2.0 * MARGIN, h: heights.total };
+    picture.metrics = Metrics { height: metrics.height.max(heights.total), ..metrics };
+    let mut area = Rect { x: MARGIN, y: TOP, w: metrics.width - 2.0 * MARGIN, h: heights.total };
 
     let band = area.take_top(heights.producers);
     for (index, rect) in cells(scene.producers.iter().map(|p| p.rank), band, gap) {
@@ -141,6 +150,9 @@ fn processed(context: &Context<'_>, picture: &mut Picture, heights: &Heights, ar
     let title = [ProcessedText(context.text.0).title().into()];
     band_heading(picture, heading, &title, hidden, shown.len());
 
+    if picture.metrics.is_short() {
+        return compact_rows(context, picture, &shown, area);
+    }
     for indices in shown.chunks(per_line) {
         let rects = area.take_top(heights.row).columns(shown.len().min(per_line), gap);
         area.take_top(gap);
@@ -148,6 +160,23 @@ fn processed(context: &Context<'_>, picture: &mut Picture, heights: &Heights, ar
             context.row(picture, *index, &rows[*index], rect);
         }
     }
+}
+
+/// Returns the height of a row of the Processed column that has one line, with the space below it.
+fn compact_row_height(metrics: Metrics, row: &Row) -> f64 {
+    metrics.small_strip() * if row.earlier.is_some() { 2.0 } else { 1.0 } + 1.0
+}
+
+fn compact_rows(context: &Context<'_>, picture: &mut Picture, shown: &[usize], area: &mut Rect) {
+    for index in shown {
+        let row = &context.scene.rows[*index];
+        let rect = area.take_top(compact_row_height(picture.metrics, row));
+        context.compact_row(picture, *index, row, Rect { h: rect.h - 1.0, ..rect });
+    }
+}
+
+fn lock_height(metrics: Metrics) -> f64 {
+    if metrics.is_short() { SHORT_LOCK_H } else { LOCK_H }
 }
 
 fn shelf_band(context: &Context<'_>, picture: &mut Picture, shelves: &[&Shelf], area: Rect) {
@@ -179,79 +208,33 @@ pub(crate) fn count_hidden_consumers(context: &Context<'_>, picture: &mut Pictur
     picture.count(widest, hidden, context.text.more_consumers(hidden));
 }
 
-/// Places the playground's diagram. Its send buttons are below it, and its rows are compact.
-pub(crate) fn place_playground(context: &Context<'_>, picture: &mut Picture) {
-    let (scene, metrics) = (context.scene, picture.metrics);
-    let gap = metrics.gap();
-    let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
-    let mut area = whole.inner(MARGIN, 2.0);
-    context.steppers(picture, &mut area);
-    area.take_top(FRAME);
-
-    let routing_h = metrics.letter() + 2.0 * gap;
-    let queue_h = metrics.strip_height();
-    let mut zone = area.take_top(hosts::height(context, metrics) + routing_h + queue_h + FRAME);
-    hosts::draw(context, picture, zone, 0.0);
-    zone.take_top(hosts::height(context, metrics));
-    zone = zone.inner(FRAME, 0.0);
-    let routing = zone.take_top(routing_h);
-    picture.anchor(Anchor::Transit, routing);
-    let band = zone.take_top(queue_h);
-    let locks = area.take_top(LOCK_H + gap);
-    queues(context, picture, [Rect { w: 0.0, ..band }, band, locks]);
-    routes(context, picture, Rect { h: metrics.letter(), ..routing });
-
-    let shown_consumers = shown_consumers(context, COLUMNS);
-    let task_h = task_height(metrics, fits_beside(picture, shown_consumers.len()));
-    let band = area.take_top(consumer_height(context, metrics, task_h));
-    consumers(context, picture, &shown_consumers, band, task_h);
-
-    let heading = context.processed_heading(picture, &mut area);
-    let height = |row: &Row| metrics.small_strip() * if row.earlier.is_some() { 2.0 } else { 1.0 };
-    let shown = strongest(scene.rows.iter().map(|row| row.rank), PLAYGROUND_ROWS);
-    for index in &shown {
-        context.compact_row(
-            picture,
-            *index,
-            &scene.rows[*index],
-            area.take_top(height(&scene.rows[*index])),
-        );
-        area.take_top(1.0);
-    }
-    let hidden = scene.rows.len() - shown.len();
-    picture.count(heading, hidden, context.more_rows(hidden));
-
-    picture.metrics.height = metrics.height.max(area.y);
-    let below = Rect { y: metrics.height, h: 0.0, ..whole };
-    scene
-        .producers
-        .iter()
-        .for_each(|producer| picture.anchor(Anchor::Producer(producer.id), below));
-}
-
 /// Whether a consumer's card is wide enough for a task with its text beside the token.
-fn fits_beside(picture: &Picture, columns: usize) -> bool {
-    let (metrics, count) = (picture.metrics, columns.max(1));
+fn fits_beside(metrics: Metrics, columns: usize) -> bool {
+    let count = columns.max(1);
     let card_w = (metrics.width - 2.0 * MARGIN + metrics.gap()) / count as f64 - metrics.gap();
     card_w >= metrics.task_width()
 }
 
 /// Returns the height of a task whose texts are beside or below its slot.
 fn task_height(metrics: Metrics, is_wide: bool) -> f64 {
-    metrics.slot_height() + if is_wide { 0.0 } else { metrics.label_height() + metrics.line() }
+    // A short phone has only the line that says what the task is doing.
+    let title_h = if metrics.is_short() { 0.0 } else { metrics.line() };
+    metrics.slot_height() + if is_wide { 0.0 } else { metrics.label_height() + title_h }
 }
 
 /// Whether the consumers have a row for their caches. The playground needs that height for its controls.
-fn has_cache_rows(context: &Context<'_>) -> bool {
-    context.cue.playground.is_none() && context.scene.consumers.iter().any(|one| one.has_cache_row)
+fn has_cache_rows(context: &Context<'_>, metrics: Metrics) -> bool {
+    context.cue.playground.is_none()
+        && !metrics.is_short()
+        && context.scene.consumers.iter().any(|one| one.has_cache_row)
 }
 
 fn consumer_height(context: &Context<'_>, metrics: Metrics, task_h: f64) -> f64 {
     let has_offset = |one: &Consumer| one.has_offset_line || one.local_offset.is_some();
-    let cache_h = if has_cache_rows(context) { metrics.cache_height() } else { 0.0 };
+    let cache_h = if has_cache_rows(context, metrics) { metrics.cache_height() } else { 0.0 };
     let offset_h =
         if context.scene.consumers.iter().any(has_offset) { metrics.label_height() } else { 0.0 };
-    context.consumer_head(metrics) + task_h + cache_h + offset_h + metrics.pad()
+    context.consumer_head(metrics) + task_h + cache_h + offset_h + metrics.gap()
 }
 
 /// Gives the strongest items a column each.
@@ -331,8 +314,11 @@ fn queues(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: 
     band_heading(picture, heading, &[], hidden, shown.len());
     for (queue, rect) in shown.into_iter().map(|index| &all[index]).zip(rects) {
         context.queue(picture, queue, rect);
-        if locks.h >= LOCK_H {
-            let h = if queue.most_readers > 1 { LOCK_H - metrics.pad() } else { locks.h };
+        if locks.h >= lock_height(metrics) {
+            // The texts of a lock stay above the wires that cross, and above the arrows.
+            let is_raised =
+                queue.most_readers > 1 || context.cue.playground.is_some() || metrics.is_short();
+            let h = if is_raised { lock_height(metrics) - metrics.pad() } else { locks.h };
             context.locks_below(picture, queue, Rect { x: rect.x, w: rect.w, h, ..locks });
         }
     }
@@ -392,7 +378,7 @@ fn consumers(
         let count = (((slots.w + FRAME) / (least_w + FRAME)) as usize).max(1);
         let tasks = strongest(consumer.tasks.iter().map(|task| task.rank), count);
 
-        context.consumer(picture, consumer, rect, tasks.len(), has_cache_rows(context));
+        context.consumer(picture, consumer, rect, tasks.len(), has_cache_rows(context, metrics));
         if tasks.is_empty() {
             context.without_tasks(picture, consumer, slots);
         }
@@ -401,7 +387,7 @@ fn consumers(
         for (task, cell) in tasks.iter().zip(slots.columns(tasks.len(), metrics.gap())) {
             context.task(picture, (id, *task), &consumer.tasks[*task], cell);
         }
-        if has_cache_rows(context) {
+        if has_cache_rows(context, metrics) {
             let row = area.take_top(metrics.cache_height());
             context.cache_row(picture, consumer, &Vec::from_iter(&consumer.caches), row);
         }

@@ -5,9 +5,9 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, ProducerId};
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::Context;
 use crate::diagram::layout::boxes::Area as _;
-use crate::diagram::layout::picture::{Align, Anchor, Item, Picture, Shape, Style};
+use crate::diagram::layout::picture::{Anchor, Item, Picture, Shape};
 use crate::diagram::layout::wire::{HEAD, class, span};
-use crate::diagram::scene::{Consumer, Link, QueueRow, Reader, Shelf, ShelfKind, Task};
+use crate::diagram::scene::{Consumer, Link, QueueRow, Reader, ShelfKind, Task};
 use crate::diagram::svg::Path;
 
 /// The space between the arrow of a send and the broker on a phone.
@@ -29,6 +29,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
 }
 
 /// Returns the ways from a token or its route to the queues of its topic that were not selected.
+/// There are none across the delay levels.
 pub(crate) fn branches(picture: &Picture, from: Rect, selected: MessageQueue) -> Vec<Item> {
     let mut all = Vec::new();
     for (anchor, row) in picture.anchors().filter(|_| picture.metrics.has_wide_tiles()) {
@@ -39,6 +40,13 @@ pub(crate) fn branches(picture: &Picture, from: Rect, selected: MessageQueue) ->
         };
 
         let x = from.right().min(row.x);
+        let is_between = |(anchor, tile): &(Anchor, Rect)| {
+            matches!(anchor, Anchor::Shelf(_)) && x <= tile.x && tile.right() <= row.x
+        };
+        if picture.anchors().any(is_between) {
+            continue;
+        }
+
         let y = from.middle();
         let path = Path::at(x, y).wire(x, y, row.x, slot.middle());
         all.push(Item::new(Shape::Path("wire is-pending", path.done()), Rect::default()));
@@ -81,9 +89,14 @@ impl Wires<'_> {
     fn curve(&mut self, ends: [Anchor; 2], class: &'static str, from: Point, to: Point, end: End) {
         let short = if end == End::Arrow { HEAD - 1.0 } else { 0.0 };
         let start = Path::at(from.0, from.1);
-        let path = match self.is_vertical() {
-            true => start.fall(from.1, from.0, to.0, to.1 - short),
-            false => start.wire(from.0, from.1, to.0 - short, to.1),
+        let lane = self.lane(from, to);
+        let path = match lane {
+            _ if self.is_vertical() => start.fall(from.1, from.0, to.0, to.1 - short),
+            Some(lane) => {
+                let before = start.wire(from.0, from.1, lane.x, lane.y).h(lane.right());
+                before.wire(lane.right(), lane.y, to.0 - short, to.1)
+            }
+            None => start.wire(from.0, from.1, to.0 - short, to.1),
         };
         self.picture.connect(
             ends,
@@ -96,15 +109,25 @@ impl Wires<'_> {
             self.picture.arrow(link, to, self.is_vertical());
         }
         if end == End::Cut {
-            self.picture.cut(((from.0 + to.0) / 2.0, (from.1 + to.1) / 2.0));
+            let turn = lane.map_or(to, |lane| (lane.x, lane.y));
+            self.picture.cut((from.0.midpoint(turn.0), from.1.midpoint(turn.1)));
         }
     }
 
-    /// Returns the last drawn position of a queue up to `position`.
-    fn slot(&self, row: &QueueRow, position: usize) -> Option<Rect> {
-        self.picture.find(
-            |a| matches!(a, Anchor::Slot(queue, at) if *queue == row.queue && *at <= position),
-        )
+    /// Returns the free line on which a wire passes the delay levels between its ends, if there are any.
+    fn lane(&self, from: Point, to: Point) -> Option<Rect> {
+        let margin = self.picture.metrics.gap() / 2.0;
+        let shelves = self.context.scene.shelves.iter().filter(|_| !self.is_vertical());
+        let tiles = shelves.filter_map(|shelf| self.picture.at(&Anchor::Shelf(shelf.kind)));
+        let mut between = tiles.filter(|tile| from.0 < tile.x && tile.right() < to.0).peekable();
+        let column = between.peek()?.grown(margin);
+
+        let blocking = between
+            .map(|tile| tile.grown(margin))
+            .find(|tile| tile.contains((tile.centre().0, to.1)));
+        let y =
+            blocking.map_or(to.1, |tile| if to.1 < tile.middle() { tile.y } else { tile.bottom() });
+        Some(Rect { y, h: 0.0, ..column })
     }
 
     /// Returns the points at which wires enter and leave a queue. In a wide diagram, they are level with its
@@ -171,7 +194,25 @@ impl Wires<'_> {
                     end_of(id, End::Plain),
                 )
             }));
+
+            let shelves = route
+                .ways
+                .iter()
+                .filter_map(|way| Some((Anchor::Shelf((*way)?), self.shelf_ports((*way)?)?[0])));
+            let shelves: Vec<_> = shelves.filter(|_| !self.is_vertical()).collect();
+            let is_direct = shelves.is_empty() || route.ways.contains(&None);
+            connections.extend(shelves.into_iter().map(|(shelf, to)| {
+                ([anchor.clone(), shelf], "wire", self.exit(rect), to, End::Arrow)
+            }));
+
+            let former = scene.queues.iter().find(|row| Some(row.queue) == route.former);
+            connections.extend(former.filter(|_| is_direct).and_then(|row| {
+                let ends = [anchor.clone(), Anchor::QueueRow(row.queue)];
+                Some((ends, "wire is-former", self.exit(rect), entry(self, row)?, End::Plain))
+            }));
+
             let is_target = |row: &&QueueRow| match route.queue {
+                _ if !is_direct => false,
                 Some(queue) => queue == row.queue,
                 None if route.is_invalid => false,
                 None => row.queue.topic == route.topic && row.strip.final_len > 0,
@@ -210,125 +251,35 @@ impl Wires<'_> {
         self.delays();
     }
 
-    /// Connects the producers with the delay levels, and a level with the queue of its next message.
+    /// Returns the points at which wires enter and leave a shelf.
+    fn shelf_ports(&self, kind: ShelfKind) -> Option<[Point; 2]> {
+        let tile = self.picture.at(&Anchor::Shelf(kind))?;
+        let band = if self.is_vertical() { tile } else { self.picture.metrics.token_band(tile) };
+        Some([self.entry(band), self.exit(band)])
+    }
+
+    /// Connects the delay levels with the queues of their messages, and with a producer that has no
+    /// route to them.
     fn delays(&mut self) {
         let scene = self.context.scene;
-        let are_all_empty = scene.shelves.iter().all(|shelf| shelf.strip.len == 0);
-        let mut has_wire = !self.is_vertical();
-        let first =
-            scene.shelves.iter().find_map(|shelf| self.picture.at(&Anchor::Shelf(shelf.kind)));
         for shelf in &scene.shelves {
-            let Some(rect) = self.picture.at(&Anchor::Shelf(shelf.kind)) else {
-                if shelf.is_hidden {
-                    self.through_table(shelf);
-                }
-                continue;
-            };
-            // One wire stands for all of them.
-            let sender =
-                shelf.sender.filter(|_| has_wire && (shelf.strip.len > 0 || are_all_empty));
-            has_wire &= sender.is_none();
-            if let Some((id, producer)) = sender.and_then(|id| Some((id, self.sender(id)?))) {
-                // In the playground, the middle of the producer's card belongs to one order.
-                let (x, middle) = self.exit(producer);
-                let beside_name = producer.y + self.picture.metrics.title();
-                let y = if self.context.cue.playground.is_some() { beside_name } else { middle };
-                let ends = [Anchor::Producer(id), Anchor::Shelf(shelf.kind)];
-                self.lead_to_shelf(ends, (x, y), first.unwrap_or(rect), rect);
+            let Some([entry, exit]) = self.shelf_ports(shelf.kind) else { continue };
+            let anchor = Anchor::Shelf(shelf.kind);
+
+            let has_wire =
+                self.is_vertical() || self.picture.wires.iter().any(|wire| wire.ends[1] == anchor);
+            let sender = shelf.sender.filter(|_| !has_wire);
+            if let Some((id, tile)) = sender.and_then(|id| Some((id, self.sender(id)?))) {
+                let ends = [Anchor::Producer(id), anchor.clone()];
+                self.curve(ends, "wire", self.exit(tile), entry, End::Arrow);
             }
-            let queue = scene.queues.iter().find(|queue| Some(queue.queue) == shelf.destination);
-            if let Some(queue) = queue {
-                self.release(shelf, rect, queue);
+
+            for queue in scene.queues.iter().filter(|row| shelf.destinations.contains(&row.queue)) {
+                let Some([to, _]) = self.ports(queue) else { continue };
+                let ends = [anchor.clone(), Anchor::QueueRow(queue.queue)];
+                self.curve(ends, "wire", exit, to, End::Arrow);
             }
         }
-    }
-
-    /// Draws the way that the step's message has taken through a level whose queue is not drawn.
-    fn through_table(&mut self, shelf: &Shelf) -> Option<()> {
-        let ShelfKind::Delay(number) = shelf.kind else { return None };
-        let level = self.context.scene.ruler.iter().find(|level| level.number == number)?;
-        let queue = Anchor::QueueRow(shelf.destination?);
-        let cell = self.picture.at(&Anchor::Level(number))?;
-        let token = self.picture.at(&Anchor::Stored(self.context.cue.messages().next()?))?;
-
-        let from = (cell.centre().0, cell.bottom());
-        let tip = (token.centre().0, token.y);
-        let path = Path::at(from.0, from.1).fall(from.1, from.0, tip.0, tip.1 - HEAD + 1.0);
-        self.picture.connect([Anchor::Level(number), queue], "wire is-active", path, Some(tip));
-        self.picture.arrow(Link::Active, tip, true);
-
-        let metrics = self.picture.metrics;
-        let x = from.0.max(tip.0) + metrics.pad();
-        let line = Rect {
-            x,
-            y: (from.1 + tip.1) / 2.0 - metrics.line(),
-            w: metrics.width - x,
-            h: metrics.line(),
-        };
-        let words = self.context.diagram.after_delay(&level.delay);
-        self.picture.label(line, Style::Strong, Align::Start, &words);
-
-        let table = self.picture.at(&Anchor::Levels)?;
-        let producer = shelf.sender?;
-        let from = self.exit(self.sender(producer)?);
-        let ends = [Anchor::Producer(producer), Anchor::Levels];
-        self.curve(ends, "wire", from, self.entry(table), End::Arrow);
-        Some(())
-    }
-
-    /// Draws the way of a due message from its shelf into its queue. It stays inside the broker, and
-    /// apart from the wires of the producers.
-    fn release(&mut self, shelf: &Shelf, tile: Rect, queue: &QueueRow) -> Option<()> {
-        let ends = [Anchor::Shelf(shelf.kind), Anchor::QueueRow(queue.queue)];
-        if self.is_vertical() {
-            let [to, _] = self.ports(queue)?;
-            self.curve(ends, "wire is-pending", self.exit(tile), to, End::Arrow);
-            return Some(());
-        }
-
-        let metrics = self.picture.metrics;
-        let card = self.picture.at(&ends[1])?;
-        let slot =
-            self.slot(queue, queue.strip.len.saturating_sub(usize::from(shelf.wait.is_none())))?;
-        let tip = (slot.centre().0, card.y);
-
-        // It passes the queues in between at their ends.
-        let start = tile.x + metrics.pad() + metrics.token.0 / 2.0;
-        let mut path = Path::at(start, tile.bottom()).dv(HEAD);
-        let descent = span((tip.0, tile.bottom()), tip).inner(-1.0, 1.0);
-        let is_in_way = |(anchor, rect): &(Anchor, Rect)| {
-            matches!(anchor, Anchor::QueueRow(_)) && rect.overlap(&descent) > 0.0
-        };
-        if self.picture.anchors().any(is_in_way) {
-            path = path.h(card.right() + metrics.pad() / 2.0).v(tip.1 - HEAD);
-        }
-
-        self.picture.connect(
-            ends,
-            "wire is-pending",
-            path.h(tip.0).v(tip.1 - HEAD + 1.0),
-            Some(tip),
-        );
-        self.picture.arrow(Link::Idle, tip, true);
-        Some(())
-    }
-
-    /// Draws a wire to a shelf. It passes below the first, unless that is its target.
-    fn lead_to_shelf(&mut self, ends: [Anchor; 2], from: Point, first: Rect, shelf: Rect) {
-        if shelf.x <= first.x {
-            return self.curve(ends, "wire", from, self.entry(shelf), End::Arrow);
-        }
-
-        let y = shelf.bottom() + 2.0;
-        let tip = (shelf.x + HEAD, shelf.middle());
-        let below = Path::at(from.0, from.1).wire(from.0, from.1, first.x, y);
-        self.picture.connect(
-            ends,
-            "wire",
-            below.h(shelf.x - HEAD / 2.0).v(tip.1).h(shelf.x),
-            Some(tip),
-        );
-        self.picture.arrow(Link::Idle, tip, false);
     }
 
     /// Connects a queue with the consumers of one group, through that group's lock.

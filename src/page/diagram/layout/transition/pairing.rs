@@ -9,6 +9,9 @@ use super::{Node, OVERHANG, TOLERANCE, Track, contains, cross, distance, shifted
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::layout::{Area as _, Item, Shape};
 
+/// A callout that goes farther has changed sides, and would cross what it points at.
+const MAX_CALLOUT_MOVE: f64 = 32.0;
+
 type IsPair<'a> = &'a dyn Fn(&Item, &Item) -> bool;
 
 /// A track with the index of the new item at whose depth it is drawn.
@@ -117,7 +120,8 @@ impl Pairing<'_> {
 
             // The texts of a node that crosses another fade instead.
             let from = self.leaving.remove(found).1.clone();
-            if is_text(to) && self.is_crossing {
+            let changes_sides = to.is_callout() && distance(from.rect, to.rect) > MAX_CALLOUT_MOVE;
+            if changes_sides || is_text(to) && self.is_crossing {
                 self.paired.push((index, Track::Leaves(from, self.displacement)));
                 self.paired.push((index, Track::Enters(to.clone(), self.displacement)));
             } else {

@@ -19,9 +19,10 @@ use super::scenes::all_scenes;
 use crate::diagram::layout::Viewport;
 use crate::diagram::motion::{Animation, Drawing, Sprite};
 use crate::diagram::tests::generated::{END_MS, system};
+use crate::diagram::tests::scheduler::delayed_sends;
 use crate::diagram::tests::{Fixture, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
 use crate::lesson::stops::stops;
-use crate::playground::{Clients, Question};
+use crate::playground::{Clients, Question, STARTER_READY_MS};
 use crate::run::motion::{Motion, Passage};
 
 /// A laptop and a phone.
@@ -262,6 +263,16 @@ fn the_invariants_hold_in_the_ready_questions() {
         }
     }
     tally.assert_none(100);
+}
+
+#[test]
+fn the_invariants_hold_with_up_to_three_delay_levels() {
+    let mut tally = Tally::default();
+    for seed in 0..12 {
+        let live = Live::new(&delayed_sends(seed), STARTER_READY_MS, PLAYGROUND_SIZES[0]);
+        tally.add(&format!("seed-{seed}"), PLAYGROUND_SIZES[0], live.violations(GENERATED_MOTIONS));
+    }
+    tally.assert_none(12);
 }
 
 #[test]

@@ -9,6 +9,7 @@ use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
 use crate::app::msg::PlaybackMsg;
+use crate::base::time_axis::TimeAxis;
 use crate::player::StepSize;
 use crate::web::context::use_focus_view;
 use crate::web::platform::paint::Timed;
@@ -30,7 +31,7 @@ pub(super) struct Props {
 pub(super) fn Controls(props: &Props) -> Html {
     let Props { frame, on } = props;
     let (texts, steps) = (TransportText(frame.locale), frame.scenario.program.steps.len());
-    let slider = use_slider(frame.until_ms);
+    let slider = use_slider(TimeAxis::linear(frame.until_ms));
     let oninput = on.filter_reform(|event: InputEvent| {
         event
             .target_unchecked_into::<HtmlInputElement>()

@@ -20,6 +20,7 @@ use crate::lesson::scenario::lang;
 use crate::lesson::slider::Slider;
 use crate::lesson::stops::Stop;
 use crate::web::context::{FocusView, use_focus_view};
+use crate::web::screens::run_page::selection_bar;
 use crate::web::widgets::glossary::Reader;
 use crate::web::widgets::icon::{Icon, sized};
 use crate::web::widgets::last_event::drawn_sentence;
@@ -105,6 +106,7 @@ pub(crate) fn Caption(Props { frame, line, on }: &Props) -> Html {
     html! {
         <section {class} data-kind={kind} aria-label={FocusText(frame.locale).caption()}>
             <>{ room(frame, &view) }</>
+            <div class="selection">{ selection_bar(frame, &view, on) }</div>
             <>{ line.clone() }</>
             <div class={classes!("caption-body", is_long.then_some("is-long"))} aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
                 <key={key}>{ content }</>

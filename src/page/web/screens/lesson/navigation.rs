@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use wasm_bindgen::JsCast as _;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -11,6 +12,7 @@ use crate::app::focus_view::context::Request;
 use crate::app::frame::Frame;
 use crate::app::msg::Msg;
 use crate::app::msg::PlaybackMsg;
+use crate::base::time_axis::TimeAxis;
 use crate::diagram::time_chart::ChartText;
 use crate::i18n::focus_view::FocusText;
 use crate::lesson::catalogue::LessonPosition;
@@ -138,7 +140,10 @@ fn use_next(view: &FocusView) -> Callback<MouseEvent> {
     view.send.reform(move |event: MouseEvent| {
         // A key has no click count, and some touch screens always report one click.
         let is_click = event.detail() > 0;
-        let is_repeat = is_click && event.time_stamp() - *last_click_ms.borrow() < DOUBLE_CLICK_MS;
+        let is_mouse =
+            event.dyn_ref::<PointerEvent>().is_some_and(|one| one.pointer_type() == "mouse");
+        let is_repeat = event.detail() > i32::from(is_mouse)
+            && event.time_stamp() - *last_click_ms.borrow() < DOUBLE_CLICK_MS;
         last_click_ms.replace(if is_click && !is_repeat {
             event.time_stamp()
         } else {
@@ -220,7 +225,7 @@ pub(super) fn name(frame: &Frame, stop: Stop) -> String {
 /// The time slider of a run without steps.
 #[component]
 fn Scrubber(Props { frame, on }: &Props) -> Html {
-    let slider = use_slider(frame.until_ms);
+    let slider = use_slider(TimeAxis::linear(frame.until_ms));
     let on = on.clone();
     let oninput = move |event: InputEvent| {
         if let Ok(at_ms) = event.target_unchecked_into::<HtmlInputElement>().value().parse() {

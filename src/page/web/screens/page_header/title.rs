@@ -83,7 +83,7 @@ pub(super) fn back_button(
             (ChallengeText(locale).challenges(), Request::Course, ".course-later :is(a, button)")
         }
         _ => {
-            return html! { <CourseLink class="back-button">{ icon(Icon::Left) }{ HeaderText(locale).course() }</CourseLink> };
+            return html! { <CourseLink class="back-button">{ icon(Icon::Left) }<span>{ HeaderText(locale).course() }</span></CourseLink> };
         }
     };
 

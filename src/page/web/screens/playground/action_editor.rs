@@ -62,7 +62,7 @@ pub(super) fn ActionEditor(Props { frame, actions }: &Props) -> Html {
         row(frame, action, others, &revise)
     });
     let rows: Html = rows.collect();
-    let share = actions.last().map_or(0, |last| last.at_ms * 1_000 / playground.timeline_ms.max(1));
+    let share = actions.last().map_or(0, |last| playground.axis.permille(last.at_ms));
 
     html! { <div ref={popover} id={EDITOR} class="action-editor" popover="auto" style={format!("--at:{share}")}>{ rows }</div> }
 }

@@ -14,6 +14,9 @@ use crate::web::widgets::prose::producer_name;
 pub(super) fn action_label(frame: &Frame, board: &Board, control: &Control) -> Option<String> {
     let (producer, series, style) = match control {
         Control::Do(command) => return Some(command_label(frame, command)),
+        Control::LetRetentionPass => {
+            return Some(ControlText(frame.locale).let_retention_pass().to_owned());
+        }
         Control::SendFrom { producer, series, style } => (producer, series, style),
         _ => return None,
     };

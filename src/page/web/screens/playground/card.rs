@@ -20,7 +20,7 @@ use crate::i18n::setup::SetupText;
 use crate::playground::Tuning;
 use crate::playground::{Behaviour, Card, CardSection, Control, ControlText, setting_values};
 use crate::run::actions::{ActionMenu, MenuKind};
-use crate::web::context::{Playground, use_playground};
+use crate::web::context::{Playground, use_focus_view, use_playground};
 use crate::web::screens::actions::{group, with_run};
 use crate::web::widgets::focus;
 use crate::web::widgets::keys::on_escape;
@@ -41,6 +41,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn CardActions(Props { frame, target, close, on }: &Props) -> Html {
     let playground = use_playground().unwrap_or_default();
+    let view = use_focus_view();
     let board = &playground.report.board;
     let text = ControlText(frame.locale);
 
@@ -70,7 +71,10 @@ pub(crate) fn CardActions(Props { frame, target, close, on }: &Props) -> Html {
         _ => None,
     };
     let own = match subject {
-        Some(Subject::Message(msg)) => behaviours(frame, &playground, msg, &onuse),
+        // Elsewhere, the bar of the selection has it.
+        Some(Subject::Message(msg)) if view.is_workbench => {
+            behaviour(frame, &playground, msg, &onuse)
+        }
         Some(Subject::Client(id)) => challenge_power_button(frame, &playground, id),
         _ => None,
     };
@@ -162,7 +166,8 @@ pub(super) fn NodeButtons(super::Props { frame, .. }: &super::Props) -> Html {
     html! { <div class="playground-nodes">{ for producer.into_iter().chain(group).map(button) }</div> }
 }
 
-fn behaviours(
+/// Renders the choice of how the listener treats a message, unless the run allows none.
+pub(crate) fn behaviour(
     frame: &Frame,
     playground: &Playground,
     msg: MsgId,
@@ -172,21 +177,33 @@ fn behaviours(
     let group = group(frame)?;
     let run = frame.core.read();
 
-    let button = |behaviour: Behaviour| {
-        let label = match behaviour {
-            Behaviour::FailOnce => text.fail_once(),
-            Behaviour::FailAlways => text.fail_always(),
-            Behaviour::Slow => text.slow(),
-        };
-        let is_on = behaviour.is_on(run.session.world(), group, msg);
-        let onclick = onuse.reform(move |_: MouseEvent| Control::Toggle(msg, behaviour));
-        html! { <button class={classes!("button", is_on.then_some("primary"))} aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
-    };
+    let allowed = &playground.report.board.allowed;
+    let mut all = Behaviour::ALL.to_vec();
+    all.retain(|behaviour| allowed.has(behaviour.control()));
+    let mut active = all.clone();
+    active.retain(|behaviour| behaviour.is_on(run.session.world(), group, msg));
 
-    let is_allowed =
-        |behaviour: &Behaviour| playground.report.board.allowed.has(behaviour.control());
-    let buttons = Behaviour::ALL.into_iter().filter(is_allowed).map(button);
-    Some(html! { <div class="playground-behaviours">{ for buttons }</div> })
+    let choice = |behaviour: Option<&Behaviour>| {
+        let label = match behaviour {
+            None => text.succeed(),
+            Some(Behaviour::FailOnce) => text.fail_once(),
+            Some(Behaviour::FailAlways) => text.fail_always(),
+            Some(Behaviour::Slow) => text.slow(),
+        };
+        Choice { text: label.into(), chosen: behaviour == active.first() }
+    };
+    let choices: Vec<Choice> = [None].into_iter().chain(all.iter().map(Some)).map(choice).collect();
+    let has_choice = choices.len() > 1;
+
+    let onuse = onuse.clone();
+    let onchoose = move |index: usize| {
+        let chosen = index.checked_sub(1).and_then(|index| all.get(index));
+        for behaviour in Behaviour::toggles(&active, chosen.copied()) {
+            onuse.emit(Control::Toggle(msg, behaviour));
+        }
+    };
+    has_choice
+        .then(|| html! { <Select class="framed" label={text.behaviour()} {choices} {onchoose} /> })
 }
 
 fn setting(frame: &Frame, item: &SetupItem, field: &SetupField, onuse: &Callback<Control>) -> Html {

@@ -26,6 +26,7 @@ use crate::web::context::{Playground, use_playground};
 use crate::web::platform::embed::is_embedded;
 use crate::web::platform::paint::Timed;
 use crate::web::screens::lesson::{Notes, replay_icon};
+use crate::web::screens::run_page::selection_bar;
 use crate::web::screens::workbench::comparison::sign;
 use crate::web::screens::workbench::timeline::text::TransportText;
 use crate::web::widgets::focus;
@@ -65,10 +66,11 @@ pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
     let has_why = report.has_why || !headline.omitted.is_empty();
     let is_lucky = kind == Headline::LUCK && playground.error.is_none();
     let can_undo = use_setup().can_undo;
-    let is_workbench = use_focus_view().is_workbench;
-    let has_notes = is_workbench && playground.lesson_stop.is_some() && !frame.presenting;
+    let view = use_focus_view();
+    let has_notes = view.is_workbench && playground.lesson_stop.is_some() && !frame.presenting;
     html! {
         <section class={classes!("playground-footer", fixes.is_open.then_some("has-fixes"))} onkeydown={playground.why.is_some().then(|| on_escape(close_why(&playground))).or_else(|| fixes.on_escape())} aria-label={text.consequence()}>
+            <div key="selection" class="selection">{ selection_bar(frame, &view, on) }</div>
             <p key="sentence" class={classes!("playground-sentence", size)} tabindex={if size.is_some() { "0" } else { "-1" }} data-kind={kind} data-testid="sentence">
                 if frame.pair.is_some() { { sign(Side::First) }{ " " } }
                 <b>if is_lucky { { die(20) } }{ with_code(frame, lead, has_events && kind != Headline::ANSWER) }</b>{ " " }<span>{ with_code(frame, sentence, has_events && ![Headline::MOTION, Headline::ANSWER].contains(&kind) && !is_lucky) }</span>{ " " }

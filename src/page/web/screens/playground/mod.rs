@@ -26,7 +26,7 @@ use crate::playground::Task;
 use crate::web::context::Playground;
 use crate::web::screens::run_page;
 use crate::web::screens::run_page::Parts;
-pub(crate) use card::CardActions;
+pub(crate) use card::{CardActions, behaviour};
 pub(crate) use controls::{Controls, Props as ControlsProps};
 
 const STYLE: &str = concat!(

@@ -14,7 +14,7 @@ use crate::app::msg::Msg;
 use crate::app::msg::PlaybackMsg;
 use crate::diagram::layout::width;
 use crate::i18n::live::LiveText;
-use crate::i18n::span;
+use crate::i18n::{clock, span};
 use crate::playground::ControlText;
 use crate::playground::Mark;
 use crate::web::context::{use_focus_view, use_playground};
@@ -31,25 +31,28 @@ const MARK_MARGIN_PX: f64 = 18.0;
 const ICON_PX: f64 = 16.0;
 /// The width of the slider's thumb. Marks are placed within the remaining width.
 const THUMB_PX: f64 = 14.0;
-/// The least width of a skipped stretch that gets a label.
-const SKIPPED_PX: f64 = 190.0;
+const MINUTE_MS: i64 = 60_000;
+/// The least width of a break that says how long it is.
+const LABELLED_BREAK_PX: f64 = 90.0;
 
 #[component]
 pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     let playground = use_playground().unwrap_or_default();
     let report = &playground.report;
-    let length_ms = playground.timeline_ms.max(1);
+    let axis = &playground.axis;
     let edited = use_state_eq(Vec::new);
-    let slider = use_slider(length_ms);
-    let oninput = on.reform(|event: InputEvent| {
-        Msg::Playback(PlaybackMsg::Scrub(
-            event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64,
-        ))
-    });
+    let slider = use_slider(axis.clone());
+    let oninput = {
+        let axis = axis.clone();
+        on.reform(move |event: InputEvent| {
+            let position = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
+            Msg::Playback(PlaybackMsg::Scrub(axis.time(position as i64)))
+        })
+    };
     let row = use_node_ref();
     let width_px = (f64::from(use_width(&row)) - THUMB_PX).max(1.0);
     let mark_px = widest_mark_px(frame, &report.marks);
-    let mark_ms = (mark_px / width_px * length_ms as f64) as i64;
+    let mark_length = (mark_px / width_px * axis.length() as f64) as i64;
 
     let has_slider = !use_focus_view().is_workbench;
     let listed = own_actions(&report.marks);
@@ -60,8 +63,11 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
     let mut rest = if has_slider { &report.marks[..] } else { &listed };
     while let Some(last) = rest.last() {
         let (apart, at) = if has_slider {
-            let apart = rest.partition_point(|mark| mark.at_ms < last.at_ms - mark_ms);
-            (apart, last.at_ms * 1_000 / length_ms)
+            let nearest = axis.position(last.at_ms) - mark_length;
+            (
+                rest.partition_point(|mark| axis.position(mark.at_ms) < nearest),
+                axis.permille(last.at_ms),
+            )
         } else {
             let place = places.saturating_sub(marks.len() + 1);
             let apart = if place == 0 { 0 } else { rest.len() - 1 };
@@ -97,23 +103,21 @@ pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
 
     marks.reverse();
 
-    for skipped in playground.skipped.iter().filter(|_| has_slider) {
-        let [from, to] = [skipped.start, skipped.end].map(|ms| ms as f64 / length_ms as f64);
-        let is_free = report.marks.iter().all(|mark| !skipped.contains(&(mark.at_ms - 1)));
-        if (to - from) * width_px >= SKIPPED_PX && to <= 1.0 && is_free {
-            let time = span((skipped.end - skipped.start + 500) / 1_000 * 1_000);
-            let style = format!("--at:{}", ((from + to) * 500.0) as u32);
-            marks.push(html! { <i class="playground-skipped" {style}>{ LiveText(frame.locale).skipped(&time) }</i> });
-        }
-    }
+    let breaks = axis.breaks.iter().filter(|_| has_slider).map(|period| {
+        let [from, to] = [period.start, period.end].map(|ms| axis.permille(ms));
+        let has_label = (to - from) as f64 / 1_000.0 * width_px >= LABELLED_BREAK_PX;
+        let time = span((period.end - period.start + MINUTE_MS / 2) / MINUTE_MS * MINUTE_MS);
+        html! { <span class="playground-break" style={format!("--at:{from};--to:{to}")}>{ has_label.then_some(time) }</span> }
+    });
 
     // The marks are too small for a finger, so the header's menu opens all of them.
     let actions = if is_phone(frame) { listed.clone() } else { (*edited).clone() };
 
     html! {
         <div class="playground-timeline" ref={row}>
-            <input ref={slider} hidden={!has_slider} class="transport-slider" type="range" min="0" max={length_ms.to_string()} step="100"
-                aria-label={LiveText(frame.locale).timeline()} {oninput} />
+            <input ref={slider} hidden={!has_slider} class="transport-slider" type="range" min="0" max={axis.length().to_string()} step="100"
+                aria-label={LiveText(frame.locale).timeline()} aria-valuetext={clock(frame.now_ms)} {oninput} />
+            <div aria-hidden="true">{ for breaks }</div>
             <div>{ for marks }</div>
             <ActionEditor frame={frame.clone()} {actions} />
         </div>

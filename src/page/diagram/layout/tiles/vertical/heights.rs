@@ -1,10 +1,9 @@
 //! Divides a phone's height among the bands.
 
 use super::{
-    COLUMNS, CROSSING_H, FRAME, LOCK_H, MARGIN, PRODUCER_H, ROUTING_H, WIRE_H, all_shelves,
-    are_shelves_last, consumer_height, fits_beside, task_height,
+    COLUMNS, COMPACT_ROWS, CROSSING_H, FRAME, MARGIN, PRODUCER_H, ROUTING_H, SHORT_WIRE_H, TOP,
+    WIRE_H, all_shelves, are_shelves_last, consumer_height, fits_beside, lock_height, task_height,
 };
-use crate::diagram::layout::picture::Picture;
 use crate::diagram::layout::tiles::hosts;
 use crate::diagram::layout::tiles::plan::Need;
 use crate::diagram::layout::{Context, Metrics, ruler};
@@ -30,14 +29,14 @@ pub(super) struct Heights {
 
 impl Heights {
     /// Returns the heights without any optional room.
-    pub(super) fn least(context: &Context<'_>, picture: &Picture, consumer_count: usize) -> Self {
+    pub(super) fn least(context: &Context<'_>, metrics: Metrics, consumer_count: usize) -> Self {
         let scene = context.scene;
-        let metrics = picture.metrics;
+        let wire_h = if metrics.is_short() { SHORT_WIRE_H } else { WIRE_H };
         let hosts_h = hosts::height(context, metrics);
 
         // The arrows from the routes end above the name of a host.
         let arrows_h = when(hosts_h > 0.0, WIRE_H);
-        let routing = if scene.routes.is_empty() { WIRE_H } else { ROUTING_H + arrows_h };
+        let routing = if scene.routes.is_empty() { wire_h } else { ROUTING_H + arrows_h };
         let producers = PRODUCER_H + context.producer_control_height(metrics);
 
         let shelves = when(!all_shelves(scene).is_empty(), metrics.strip_height() + 2.0 * FRAME);
@@ -50,29 +49,33 @@ impl Heights {
 
         let has_groups = scene.queues.iter().any(|queue| queue.most_readers > 1);
         let locks = if context.cue.reserved.locks && scene.can_lock {
-            LOCK_H + when(has_groups, CROSSING_H)
+            lock_height(metrics) + when(has_groups, CROSSING_H)
         } else {
-            WIRE_H
+            wire_h
         };
 
         let has_one_task = scene.consumers.iter().all(|consumer| consumer.final_tasks <= 1);
-        let task = task_height(metrics, has_one_task && fits_beside(picture, consumer_count));
+        let task = task_height(metrics, has_one_task && fits_beside(metrics, consumer_count));
         let consumers = consumer_height(context, metrics, task);
 
         let verdict_h = when(context.has_verdict_lines(metrics), metrics.label_height());
-        let row = metrics.strip_height() + verdict_h;
         let has_row_per_group = scene.rows.len() == consumer_count && scene.group_name.is_none();
-        let rows_per_line = if has_row_per_group { scene.rows.len().max(COLUMNS) } else { COLUMNS };
+        let (row, rows_per_line, row_lines) = if metrics.is_short() {
+            (metrics.small_strip() + 1.0, 1, scene.rows.len().min(COLUMNS))
+        } else {
+            let count = if has_row_per_group { scene.rows.len().max(COLUMNS) } else { COLUMNS };
+            (metrics.strip_height() + verdict_h, count, 1)
+        };
 
-        let total = 2.0 * MARGIN
+        let total = TOP
             + producers
             + routing
             + broker
             + locks
             + consumers
-            + WIRE_H
+            + wire_h
             + metrics.line()
-            + row
+            + row_lines as f64 * row
             + when(are_shelves_last(scene), shelves);
         Self {
             producers,
@@ -83,10 +86,10 @@ impl Heights {
             locks,
             consumers,
             task,
-            wires: WIRE_H,
+            wires: wire_h,
             row,
             rows_per_line,
-            row_lines: 1,
+            row_lines,
             total,
         }
     }
@@ -101,17 +104,22 @@ impl Heights {
         self.routing += transit_h;
         self.total += transit_h;
 
-        // The delay levels get their room if a part of it is free.
+        // The table of delay levels has as many rows as fit, so that the outcome stays in view.
+        let free_h = metrics.height - self.total;
         let has_ruler = scene.delaying_producer.is_some() && !scene.ruler.is_empty();
-        if has_ruler && metrics.height - self.total >= 3.0 * metrics.line() + gap {
+        if has_ruler && free_h >= 3.0 * metrics.line() + gap {
             let width = metrics.width - 2.0 * (MARGIN + gap);
-            self.ruler = metrics.line() + ruler::height(metrics, &scene.ruler, width);
+            self.ruler = free_h.min(metrics.line() + ruler::height(metrics, &scene.ruler, width));
             self.broker += self.ruler;
             self.total += self.ruler;
         }
 
-        if scene.rows.len() > self.rows_per_line && self.total + self.row + gap <= metrics.height {
-            self.row_lines = 2;
+        let shown_rows = self.row_lines * self.rows_per_line;
+        let most_rows = if metrics.is_short() { COMPACT_ROWS } else { usize::MAX };
+        if scene.rows.len().min(most_rows) > shown_rows
+            && self.total + self.row + gap <= metrics.height
+        {
+            self.row_lines += 1;
             self.total += self.row + gap;
         }
 
