@@ -1,5 +1,5 @@
 // Copying to the clipboard, with and without access to it, and the detection of truncated links.
-import { share, showView } from '../header.mjs';
+import { share } from '../header.mjs';
 import { expect, openLesson, openText, state, test, until } from '../page.mjs';
 
 const SOURCE = 'title 订单\ntopic t FIFO 1 queue\ngroup g reads t orderly\nproducer p\nconsumer c in g\nat 1s p sends A1\nat 2s p sends A2\n';
