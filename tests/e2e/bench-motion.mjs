@@ -1,7 +1,8 @@
-// Measures the frames of a passage and of a layout transition, and the response to dragging.
+// Measures the frames of passages and of a layout transition, and the response to dragging.
 // `cargo xtask bench` starts this for the release build and for the served build.
+import { readFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
-import { at, checkGrowth, floor, frames, line, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
+import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
 import { baseURL, launchOptions } from './browser.mjs';
 import { fixFrameTime } from './frame-clock.mjs';
 import { slider } from './lesson-timeline.mjs';
@@ -12,11 +13,19 @@ const FLOOR_GROUPS = 300;
 /** In multiples of the floor. */
 const PASSAGE_TARGET = 1.5;
 const TRANSITION_REFERENCE = 2;
+const SCHEDULER_TARGET = 1.2;
 const DRAG_TARGET_MS = 50;
+const FLAG_TARGET_MS = 25;
 /** With a fixed frame time, a transition has the same frames on a slow machine as on a fast one. */
 const TRANSITION_FRAME_MS = 1_000 / 60;
 const FRAMES_PER_CLICK = 24;
 
+const STARTER = readFileSync(new URL('../../src/page/playground/starter.scn', import.meta.url), 'utf8');
+const DELAYED_SENDS = Array.from({ length: 24 }, (_, index) => `at ${3_000 + 700 * index}ms p1 sends ${'ABC'[index % 3]}${Math.floor(index / 3) + 1}, delay level ${1 + (index % 3)}\n`).join('');
+/** The numbers of messages in the queue whose flag is dragged. */
+const QUEUE_LENGTHS = [8, 400, 20_000];
+
+const resume = (page) => page.getByTestId('play').click();
 const play = (page) => page.getByTestId('next').click();
 
 /** Opens and closes a consumer without a pause. A click comes in the frame that lays out its result. */
@@ -36,13 +45,14 @@ const judgeTransition = (ratio) => checkGrowth(ratio, TRANSITION_REFERENCE);
 const CASES = [
   { name: 'passage, tiles', address: '#s=core-08-poison-message&b=2&view=focus', start: play, judge: judgePassage },
   { name: 'passage, open node', address: '#s=04-2-clean-stop&t=0&view=focus&inside=c1', start: play, judge: judgePassage },
+  { name: 'three delay levels', address: link(STARTER + DELAYED_SENDS, 13_500, 'playground'), start: resume, judge: (ratio) => `target ${SCHEDULER_TARGET}: ${verdict(ratio, SCHEDULER_TARGET)}` },
   { name: 'layout transition', address: '#s=core-08-poison-message&b=2&view=playground', start: toggleConsumer, judge: judgeTransition, frameMs: TRANSITION_FRAME_MS },
 ];
 
 async function open(browser, address, frameMs) {
   const page = await pageOf(browser, VIEWPORT);
   if (frameMs) await fixFrameTime(page, frameMs);
-  await page.goto(baseURL + address);
+  await page.goto(new URL(address, baseURL).href);
   await stands(page);
   return page;
 }
@@ -58,6 +68,32 @@ async function timeDrags(input) {
     await painted();
     times.push(performance.now() - start);
   }
+  return times;
+}
+
+/** Returns the times from a move of the flag to its painted frame, back and forth over four slots. */
+async function timeFlag(browser, length) {
+  const source = `topic orders 1 queue\ngroup billing reads orders orderly, handles in 1ms\nproducer p1 selects by hash\nconsumer c1 in billing\nat 3s p1 sends ${length} messages over 4 groups, 500 a second\nrun until 10m\n`;
+  const page = await open(browser, link(source, 60_000, 'playground'));
+  await page.locator('.scene [data-subject^="q"]').first().dispatchEvent('click');
+  const flag = page.getByRole('slider', { name: 'Consumer offset' });
+  await flag.hover();
+  await page.mouse.down();
+
+  const times = await flag.evaluate(async (element) => {
+    const painted = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    const { left, width } = element.getBoundingClientRect();
+    const all = [];
+    for (let move = 0; move < 60; move += 1) {
+      const start = performance.now();
+      element.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, clientX: left + width / 2 - 56 * (1 + (move % 4)) }));
+      await painted();
+      all.push(performance.now() - start);
+      if (!document.querySelector('[data-testid=reset-preview]')) throw new Error('The flag did not move.');
+    }
+    return all;
+  });
+  await page.close();
   return times;
 }
 
@@ -84,4 +120,9 @@ console.log(`${'click of a transition'.padEnd(26)} p50 ${medianAndRange(clickRat
 
 const times = await slider(await open(browser, '#s=core-07-consumer-crash&b=4&view=focus')).evaluate(timeDrags);
 console.log(`${'dragging'.padEnd(26)} p50 ${ms(at(times, 0.5))}, p95 ${ms(at(times, 0.95))}; target ${DRAG_TARGET_MS} ms: ${verdict(at(times, 0.95), DRAG_TARGET_MS)}`);
+
+for (const length of QUEUE_LENGTHS) {
+  const moves = await timeFlag(browser, length);
+  console.log(`${`flag, ${length} messages`.padEnd(26)} p50 ${ms(at(moves, 0.5))}, p95 ${ms(at(moves, 0.95))}; target ${FLAG_TARGET_MS} ms: ${verdict(at(moves, 0.95), FLAG_TARGET_MS)}`);
+}
 await browser.close();
