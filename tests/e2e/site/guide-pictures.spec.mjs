@@ -62,7 +62,7 @@ const TASKS = {
   async waiting(page) {
     await openAt(page, 'core-08-poison-message', 'b=3');
     await token(page, 'A3', 'q').click();
-    await expect(page.locator('.details')).toBeVisible();
+    await expect(page.locator('.selection-bar')).toBeVisible();
   },
 
   async inside(page) {
@@ -94,6 +94,27 @@ const TASKS = {
     await page.goto('./#playground');
     await send(page, 'A1', 'B1', 'A2');
     await pauseAtRest(page);
+  },
+
+  async scheduler(page) {
+    await page.goto('./#playground');
+    for (const [level, label] of [[4, 'A1'], [4, 'B1'], [3, 'C1']]) {
+      await page.getByRole('combobox', { name: /^(Delay|延迟)$/ }).selectOption({ index: level });
+      await button(page, new RegExp(`^(Send|发送) ${label}`)).click();
+      await expect(token(page, label, 'l')).toBeVisible();
+    }
+    await expect(page.getByTestId('sentence')).toContainText(/timer|定时任务/);
+    await pauseAtRest(page);
+  },
+
+  async offsets(page) {
+    await page.goto('./#playground');
+    await send(page, 'A1', 'A2', 'A3');
+    await expect(page.locator('.twin')).toContainText(/consumer offset 3|消费位点 3/);
+    await page.locator('.scene [data-subject^="q"]').first().dispatchEvent('click');
+    const flag = page.locator('.offsets-flag');
+    for (const key of ['Home', 'ArrowRight']) await flag.press(key);
+    await expect(page.getByTestId('reset-preview')).toContainText('A2');
   },
 
   crash: crashOwner,
