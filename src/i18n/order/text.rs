@@ -54,7 +54,7 @@ crate::catalogue! {
         subscribe_alike(group: &str) = "Give each service its own consumer group, and all consumers in {group} the same topics and tags.", "每个服务使用单独的消费组，并让 {group} 的所有消费者订阅相同的主题和标签。";
         use_own_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
 
-        no_message_group(producer: &str) = "The messages of {producer} have no message group, so Lockstep cannot tell which of them belong in order.", "{producer} 的消息没有消息组，Lockstep 无法判断其中哪些需要保持顺序。";
+        no_message_group(producer: &str) = "{producer} sends messages without a message group, so Lockstep cannot tell which of them belong in order.", "{producer} 发送了没有消息组的消息，Lockstep 无法判断其中哪些需要保持顺序。";
         several_topics(key: &str) = "Message group {key} is sent to several topics, and RocketMQ promises no order between topics.", "消息组 {key} 被发往多个 Topic，而 RocketMQ 不保证 Topic 之间的顺序。";
         scripted_consumer(consumer: &str) = "The scenario scripts what {consumer} receives and acknowledges, so the order depends on the application's code.", "{consumer} 的接收和确认由场景逐条指定，顺序取决于应用自己的代码。";
 

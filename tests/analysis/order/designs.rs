@@ -168,11 +168,11 @@ fn a_resize_does_not_move_a_fixed_queue() {
 fn messages_that_are_not_checked_are_never_guaranteed() {
     let classic = design("safe-classic");
     let cases = [
-        (design("no-key"), Unchecked::NoMessageGroup("A".into())),
+        (design("no-key"), Unchecked::NoMessageGroup("p1".into())),
         (design("two-topics"), Unchecked::SeveralTopics("A".into())),
         (
             format!("{classic}series N without message-group\nat 9s p1 sends N1 N2\n"),
-            Unchecked::NoMessageGroup("N".into()),
+            Unchecked::NoMessageGroup("p1".into()),
         ),
         (classic.replace("A1 B1 A2 B2 A3", "A1 B1"), Unchecked::NoPair),
         (classic.replace("consumer", "# consumer"), Unchecked::NoConsumer),
