@@ -52,7 +52,6 @@ fn own_notes<'a>(kind: SlideKind, program: &'a Program, item: Option<&'a Item>) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::scenario::FIRST_TEXT;
     use crate::lesson::slides::SlideKind::Step;
     use crate::teaching::track::Track;
 
