@@ -150,8 +150,10 @@ impl Reader {
 /// Returns the words of a headline that stay while it counts down.
 fn without_seconds(headline: &Headline) -> Vec<String> {
     let text = headline.texts().join(" ");
-    let before_unit = |part: &str| part.trim_end_matches(|c: char| c.is_ascii_digit()).to_owned();
-    text.split(" s").map(before_unit).collect()
+    let words = Vec::from_iter(text.split(|c: char| !c.is_alphanumeric()));
+    let is_seconds = |index: usize| words.get(index + 1) == Some(&"s");
+
+    (0..words.len()).filter(|&i| !is_seconds(i)).map(|i| words[i].to_owned()).collect()
 }
 
 fn send(series: &str) -> Control {
