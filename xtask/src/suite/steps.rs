@@ -10,8 +10,7 @@ use crate::{Error, Result, browser, build, paths, serve, setup, static_server};
 
 /// Packages whose unit tests are short. Optimising their code a second time, for those tests, would
 /// take minutes and save seconds.
-const UNOPTIMISED_UNIT_TESTS: [&str; 4] =
-    ["lockstep-sim", "lockstep-scenario", "lockstep-analysis", "lockstep-view"];
+const UNOPTIMISED_UNIT_TESTS: [&str; 3] = ["lockstep-sim", "lockstep-scenario", "lockstep-view"];
 
 /// Checks formatting with rustfmt.
 pub(super) fn formatting() -> Result<Counts> {
@@ -166,10 +165,9 @@ pub(super) fn development_build() -> Result<Counts> {
     Ok(Runner::ExitStatus.count(output.success, &output.text))
 }
 
-/// Waits for the release build of the page, and prints its size.
+/// Waits for the release build of the page.
 pub(super) fn release_build(trunk: Background) -> Result<Counts> {
     let output = trunk.wait(None)?;
-    build::print_sizes()?;
     reject_trunk_warnings(&output)?;
     Ok(Runner::ExitStatus.count(true, &output))
 }
