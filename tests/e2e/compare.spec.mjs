@@ -64,7 +64,7 @@ test('from the repaired run, what breaks comes first', { tag: '@slow' }, async (
   await expect(run(page, 2).locator('.pair-head h2')).toHaveText('Fix: block per message group (documented)');
 });
 
-test('a keyboard is enough: chosen, stepped, sought and closed', async ({ page }) => {
+test('a keyboard is enough: chosen, stepped, sought and closed', { tag: '@slow' }, async ({ page }) => {
   await page.goto(`./#s=${POISON}&t=3000`);
   await until(page, (now) => now.scenario === POISON && now.time === 3_000);
   await page.keyboard.press('c');
@@ -165,7 +165,7 @@ test('4.9 beside 5.3', { tag: '@slow' }, async ({ page }) => {
   await expect(page.locator('.pair-head h2')).toHaveText(['RocketMQ 5.3', 'RocketMQ 4.9']);
 });
 
-test('a text that was changed is compared with the one before', async ({ page }) => {
+test('a text that was changed is compared with the one before', { tag: '@slow' }, async ({ page }) => {
   await page.goto(`./#s=${POISON}&t=3000`);
   await until(page, (now) => now.scenario === POISON && now.time === 3_000);
   await page.getByRole('tab', { name: 'Scenario' }).click();
@@ -201,7 +201,7 @@ test('the lesson goes on in a comparison: its captions stand below both runs, an
   await expect(caption).toBeInViewport({ ratio: 1 });
 });
 
-test('the list of what differs is cut off between two rows', async ({ page }) => {
+test('the list of what differs is cut off between two rows', { tag: '@slow' }, async ({ page }) => {
   for (const size of [{ width: 1440, height: 900 }, { width: 1200, height: 760 }]) {
     await page.setViewportSize(size);
     await beside(page, `s=${POISON}&t=15000&c=concurrent`, 15_000);
@@ -274,7 +274,7 @@ test.describe('on a telephone', () => {
     await expect.poll(covered).toBe(false);
   });
 
-  test('one run at a time, by a switch', async ({ page }) => {
+  test('one run at a time, by a switch', { tag: '@slow' }, async ({ page }) => {
     await beside(page, `s=${POISON}&t=9900&c=blocking-message-group`, 9_900);
     await expect(run(page, 1)).toBeVisible();
     await expect(run(page, 2)).toBeHidden();
@@ -306,7 +306,7 @@ test('a telephone on its side shows the stage, and what is told below it', async
   await until(page, (now) => now.time === 3_100);
 });
 
-test('of 64 queues those in which the runs part are marked and brought into view', async ({ page }) => {
+test('of 64 queues those in which the runs part are marked and brought into view', { tag: '@slow' }, async ({ page }) => {
   // The hash of `order-1050` is 708181017, and that is 25 modulo 64: below what is seen at first.
   const text = `topic orders FIFO 64 queues
 group billing reads orders orderly, handles in 300ms

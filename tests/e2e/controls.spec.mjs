@@ -81,7 +81,7 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
       await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
     });
 
-    test('the tools: steps of each size, next due, play, speed, where to stop', async ({ page }) => {
+    test('the tools: steps of each size, next due, play, speed, where to stop', { tag: '@slow' }, async ({ page }) => {
       const at = await state(page);
       const chooseTool = async (label, index, text) => {
         const select = page.getByLabel(label, { exact: true });
@@ -219,7 +219,7 @@ for (const [hand, { press, choose }] of sample(Object.entries(HANDS), ([hand]) =
       }
     });
 
-    test('the scenario: format, run, text before, save, open, lines', async ({ page }) => {
+    test('the scenario: format, run, text before, save, open, lines', { tag: '@slow' }, async ({ page }) => {
       await open(page, 'Scenario');
       const field = page.getByTestId('editor');
       const text = await field.inputValue();

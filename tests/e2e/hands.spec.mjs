@@ -99,7 +99,7 @@ test('the run by hand is the run of its text', async ({ page }) => {
   expect((await seek(page, 16_000)).event).toBe(byHand.event);
 });
 
-test('an action between two events happens at the time of the clock, and stays there', async ({ page }) => {
+test('an action between two events happens at the time of the clock, and stays there', { tag: '@slow' }, async ({ page }) => {
   await poison(page);
   const before = await state(page);
   await menuOf(page, CONSUMER_NAME);
@@ -140,7 +140,7 @@ test('a message is sent by keyboard alone, from the card that S opens, and taken
   await until(page, (now) => now.event === before.event && now.hash === before.hash);
 });
 
-test('what is wrong in the form is told at its field, with what to write', async ({ page }) => {
+test('what is wrong in the form is told at its field, with what to write', { tag: '@slow' }, async ({ page }) => {
   await poison(page);
   await openForm(page);
   const group = dialog(page).getByLabel('Message group');
@@ -163,7 +163,7 @@ test('what is wrong in the form is told at its field, with what to write', async
   expect(await text(page)).toMatch(/sends A\d+\.\.A\d+, tag paid\n/);
 });
 
-test("a producer's card leads to the form, and what was sent moves at once", async ({ page }) => {
+test("a producer's card leads to the form, and what was sent moves at once", { tag: '@slow' }, async ({ page }) => {
   await openText(page, 'topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 1s p1 sends A1\nrun until 30s\n', 2_000);
   await page.keyboard.press('s');
   await card(page).getByText('More actions and settings').click();
@@ -330,7 +330,7 @@ test('brokers and proxies that the stage draws have menus', { tag: '@slow' }, as
   await expect(dialog(page)).toHaveAccessibleName('Actions for a');
 });
 
-test('a run that is over goes on for what is done at its end', async ({ page }) => {
+test('a run that is over goes on for what is done at its end', { tag: '@slow' }, async ({ page }) => {
   await poison(page, 16_000);
   await openForm(page);
   await page.keyboard.press('Enter');
@@ -391,7 +391,7 @@ test('a double click shows the time of a thing', async ({ page }) => {
   await expect(span).not.toHaveText(whole);
 });
 
-test('a link has what was done by hand', async ({ page, context }) => {
+test('a link has what was done by hand', { tag: '@slow' }, async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await poison(page);
   await menuOf(page, CONSUMER_NAME);

@@ -98,7 +98,7 @@ test('the list behind the stage says the same', async ({ page }) => {
   await expect(twin).toContainText('audit, orderly');
 });
 
-test('Fields shows the broker\'s record, the receipt handle and the receives, and marks what a step changed', async ({ page }) => {
+test('Fields shows the broker\'s record, the receipt handle and the receives, and marks what a step changed', { tag: '@slow' }, async ({ page }) => {
   await openAt(page, ORDERED, 5_600);
   await page.locator(QUEUE).first().click(AT_EDGE);
   const fields = await openFields(page);

@@ -110,7 +110,7 @@ for (const [position, locale] of ['en-US', 'zh-CN'].entries()) {
       expect(found).toEqual([]);
     });
 
-    test('the core exercises fit any window, whatever the choice', async ({ page }) => {
+    test('the core exercises fit any window, whatever the choice', { tag: '@slow' }, async ({ page }) => {
       const found = [];
       for (const id of half(CORE_LESSONS, position)) {
         await openAt(page, id, 't=0');

@@ -41,7 +41,7 @@ for (const locale of ['en-US', 'zh-CN']) {
   });
 }
 
-test('the last slide of a talk opens it', async ({ page }) => {
+test('the last slide of a talk opens it', { tag: '@slow' }, async ({ page }) => {
   await page.goto('./#track=how-it-works-inside&slide=38');
   await expect(page.locator('.address-dialog')).toBeVisible();
   await page.keyboard.press('Escape');

@@ -80,7 +80,7 @@ test('progress of an earlier release is shown, and the course starts at its firs
   await opened(page, CORE[0]);
 });
 
-test('a library lesson is resumed too, with its answer', async ({ page, context }) => {
+test('a library lesson is resumed too, with its answer', { tag: '@slow' }, async ({ page, context }) => {
   await openAt(page, POISON, 't=5000');
   await page.locator('.option').nth(1).click();
   await expect(page.getByTestId('feedback')).toContainText('” is incorrect.');

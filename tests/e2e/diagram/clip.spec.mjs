@@ -68,7 +68,7 @@ for (const [locale, share, clip, lesson, gif] of sample(LANGUAGES, ([locale]) =>
   });
 }
 
-test('Cancel saves nothing, and a step can be saved afterwards', async ({ page }) => {
+test('Cancel saves nothing, and a step can be saved afterwards', { tag: '@slow' }, async ({ page }) => {
   let downloads = 0;
   page.on('download', () => downloads++);
   await openAt(page, LESSON, 'b=2');
@@ -84,7 +84,7 @@ test('Cancel saves nothing, and a step can be saved afterwards', async ({ page }
   expect(downloads).toBe(1);
 });
 
-test("a clip of the playground has the user's actions", async ({ page }) => {
+test("a clip of the playground has the user's actions", { tag: '@slow' }, async ({ page }) => {
   await page.goto('./#playground');
   await page.getByRole('button', { name: /^Send A1/ }).click();
   await expect(page.getByTestId('sentence')).toContainText('c1 is processing A1');

@@ -61,7 +61,7 @@ test('a delayed message has a scheduled record, an index entry and then a second
   await expect(log(page)).toBeInViewport({ ratio: 1 });
 });
 
-test('a due message travels through the commit log', async ({ page }) => {
+test('a due message travels through the commit log', { tag: '@slow' }, async ({ page }) => {
   // A slow frame would skip a part of the path.
   await fixFrameTime(page, 16);
   await openBroker(page, 8_990);

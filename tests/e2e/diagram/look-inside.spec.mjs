@@ -185,7 +185,7 @@ for (const [screen, locale] of [['desktop', 'en-US'], ['slide', 'zh-CN'], ['phon
   test.describe(`${screen} ${locale}`, () => {
     test.use({ viewport: WINDOWS[screen].viewport, locale });
 
-    test('no texts overlap inside a node', async ({ page }) => {
+    test('no texts overlap inside a node', { tag: '@slow' }, async ({ page }) => {
       for (const name of ['p1', 'broker', 'c1']) {
         await open(page, SHOP, 9_500, `&inside=${name}`);
         if (screen === 'slide') await page.keyboard.press('p');

@@ -30,7 +30,7 @@ test('a sleep works only this time, and the solution survives the slower send', 
   await expect(next(page)).toHaveText('Takeaway');
 });
 
-test('the playground plays the counterexample as an action that Undo removes', async ({ page }) => {
+test('the playground plays the counterexample as an action that Undo removes', { tag: '@slow' }, async ({ page }) => {
   const sentence = page.getByTestId('sentence');
   await page.goto('./#playground');
   await button(page, 'Concurrent').click();

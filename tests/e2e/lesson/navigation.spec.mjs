@@ -192,7 +192,7 @@ test('a comparison, an invalid source and a panel key open the workbench', { tag
   await expect(page.locator('textarea')).toHaveValue('topic');
 });
 
-test('a slide keeps the size of its diagram at a question and reveals the answer', async ({ page }) => {
+test('a slide keeps the size of its diagram at a question and reveals the answer', { tag: '@slow' }, async ({ page }) => {
   await openAt(page, POISON, 'b=4');
   await page.keyboard.press('p');
   await expect(page.locator('.is-slide')).toBeVisible();
@@ -235,7 +235,7 @@ for (const [colorScheme, viewport] of [['light', { width: 1440, height: 900 }], 
   test.describe(colorScheme, () => {
     test.use({ colorScheme, viewport });
 
-    test('axe finds nothing at a step, a question, the exercise and the takeaway', async ({ page }) => {
+    test('axe finds nothing at a step, a question, the exercise and the takeaway', { tag: '@slow' }, async ({ page }) => {
       await openAt(page, '06-2-invisible-time', 'b=1');
       await expect(page.getByRole('region', { name: 'Diagram in list form' })).toContainText('A1');
       for (const dot of [1, 2, 6, 7]) {

@@ -28,7 +28,7 @@ test('a wrong answer is followed by the right one, and is stored by its place in
   await expect(page.locator('.option.is-chosen')).toHaveAttribute('data-option', '1');
 });
 
-test('a retry limit can be too low and too high', async ({ page }) => {
+test('a retry limit can be too low and too high', { tag: '@slow' }, async ({ page }) => {
   await openAt(page, 'core-09-dead-letters', 'b=3');
   const positions = page.locator('.exercise-switch button');
   await expect(positions).toHaveText(['2', '3', '10', '99']);

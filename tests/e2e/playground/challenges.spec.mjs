@@ -68,7 +68,7 @@ test("a solution counts after a reload, but not in someone else's link", async (
   }
 });
 
-test("a phone reaches the producer's settings", async ({ page }) => {
+test("a phone reaches the producer's settings", { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#challenge=6');
   await button(page, 'Orderly').click();
@@ -97,7 +97,7 @@ allow send
   await expect(goal(page)).toContainText(`Goal reached: Send one. ${MARKUP}`);
 });
 
-test('a slide opens its challenge, and Back returns to it', async ({ page }) => {
+test('a slide opens its challenge, and Back returns to it', { tag: '@slow' }, async ({ page }) => {
   await openTrack(page, '90-minute-hands-on');
   await present(page);
   const open = page.getByTestId('open-challenge');
@@ -108,7 +108,7 @@ test('a slide opens its challenge, and Back returns to it', async ({ page }) => 
   await expect(open).toBeVisible();
 });
 
-test("a core lesson's experiment opens in the playground, and Back returns to the takeaway", async ({ page }) => {
+test("a core lesson's experiment opens in the playground, and Back returns to the takeaway", { tag: '@slow' }, async ({ page }) => {
   await openAt(page, 'core-08-poison-message', 't=0');
   await page.locator('.lesson-stops > i').last().click();
   await page.getByTestId('experiment').click();
@@ -122,7 +122,7 @@ test("a core lesson's experiment opens in the playground, and Back returns to th
   await expect(caption(page)).toHaveAttribute('data-kind', 'takeaway');
 });
 
-test("the keyboard reaches a consumer group's settings, and Escape closes a hint", async ({ page }) => {
+test("the keyboard reaches a consumer group's settings, and Escape closes a hint", { tag: '@slow' }, async ({ page }) => {
   await page.goto('./#challenge=8');
   await button(page, 'Hint').press('Enter');
   await expect(card(page)).toBeVisible();
@@ -148,7 +148,7 @@ test('a phone scrolls to the delayed message', async ({ page }) => {
   await expect(page.locator('.diagram .scene').getByText(/^Level 5/)).toBeInViewport({ ratio: 1 });
 });
 
-test('a challenge plays the run that led to it', async ({ page }) => {
+test('a challenge plays the run that led to it', { tag: '@slow' }, async ({ page }) => {
   await page.goto('./#challenge=6');
   await expect(page.getByTestId('processed')).toHaveText('3');
   await button(page, 'Watch the run').click();

@@ -102,7 +102,7 @@ for (const [device, viewport] of Object.entries({ laptop: { width: 1366, height:
       await expect(page).toHaveURL(/p2%20sends%20A2/);
     });
 
-    test('a card and the questions have no accessibility violations', async ({ page }) => {
+    test('a card and the questions have no accessibility violations', { tag: '@slow' }, async ({ page }) => {
       await page.goto('./#playground');
       await select(page, /^Consumer c1/);
       await card(page).getByText('More actions and settings').click();

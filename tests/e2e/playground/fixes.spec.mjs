@@ -74,7 +74,7 @@ test('fixes replace each other, and Undo restores the run with its hash', { tag:
   await until(page, (now) => now.hash === before.hash && now.time === before.time);
 });
 
-test('a ready question pauses at its answer, and plays again while the remedies are open', async ({ page }) => {
+test('a ready question pauses at its answer, and plays again while the remedies are open', { tag: '@slow' }, async ({ page }) => {
   await fixFrameTime(page, 100);
   await page.goto('./#what-if=round-robin');
   await expect(page.getByTestId('sentence')).toHaveText(/^The messages of one order go to different queues, so A2 overtakes A1/);

@@ -62,7 +62,7 @@ test('a laptop draws an added queue and consumer, and the broker can crash', { t
   await expect(page.locator('.wire.is-cut')).toHaveCount(0);
 });
 
-test('tabs choose the consumer group and the topic that the controls act on', async ({ page }) => {
+test('tabs choose the consumer group and the topic that the controls act on', { tag: '@slow' }, async ({ page }) => {
   await open(page, CLUSTER);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 
@@ -116,7 +116,7 @@ for (const screen of ['desktop', 'laptop', 'phone']) {
     test.describe(`${screen} ${locale}`, () => {
       test.use({ viewport: SCREENS[screen].viewport, locale });
 
-      test('four queues fit, and nothing overlaps in larger systems', async ({ page }) => {
+      test('four queues fit, and nothing overlaps in larger systems', { tag: '@slow' }, async ({ page }) => {
         const faults = () => page.evaluate(diagramFaults, { ...SCREENS[screen], area: '.stage-canvas' });
         await open(page, shop(4, 'at 25s c2 crashes'));
         expect(await overflow(page)).toBe(0);
@@ -190,7 +190,7 @@ for (const { name, start, openNode } of ORIGINS) {
   });
 }
 
-test('a link that is shared from the workbench opens the node there, also after a reload', async ({ page, context }) => {
+test('a link that is shared from the workbench opens the node there, also after a reload', { tag: '@slow' }, async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openText(page, SMALL_SHOP, NOW_MS);
   await page.locator(`${WORKBENCH} .node-list`).getByRole('button', { name: /^Consumer c1/ }).press('Enter');

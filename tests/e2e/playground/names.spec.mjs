@@ -64,7 +64,7 @@ test('a refused name stays in its field, and Escape cancels', async ({ page }) =
   await expect(field(page)).toHaveCount(0);
 });
 
-test('the dialog renames events, orders and topics, and a question uses the names', async ({ page }) => {
+test('the dialog renames events, orders and topics, and a question uses the names', { tag: '@slow' }, async ({ page }) => {
   const dialog = await openNames(page);
   for (const [old, name] of [['created', 'opened'], ['Order 1064', 'Claim 7'], ['orders', 'claims'], ['c2', 'west']]) {
     await rename(dialog, old, name);
@@ -77,7 +77,7 @@ test('the dialog renames events, orders and topics, and a question uses the name
   await expect(page.getByTestId('sentence')).toContainText('so west-2 gets none');
 });
 
-test('a question plays on an own scenario, or says that it opens the shop', async ({ page }) => {
+test('a question plays on an own scenario, or says that it opens the shop', { tag: '@slow' }, async ({ page }) => {
   await openText(page, 'title Claims\ntopic claims 1 queue\ngroup review reads claims orderly\nproducer portal selects by hash\nconsumer reviewer in review\nat 3s portal sends A1\n', 0);
   await showView(page, 'Diagram');
   await button(page, 'What if…?').click();
@@ -98,7 +98,7 @@ test('the menu and the send form use the name of the diagram', async ({ page }) 
   await expect(dialog.getByRole('combobox', { name: 'Producer' })).toHaveText('Shop');
 });
 
-test('Setup renames at once, or with the edits that are waiting', async ({ page }) => {
+test('Setup renames at once, or with the edits that are waiting', { tag: '@slow' }, async ({ page }) => {
   await fromMenu(page, 'Setup');
   const setup = page.getByTestId('setup');
   await rename(setup, 'billing', 'ledger');

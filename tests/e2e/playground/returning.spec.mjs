@@ -17,7 +17,7 @@ async function sendTwo(page) {
   await expectNext(page, 'A3');
 }
 
-test('Results and Setup lead back, and a closed Share panel stays closed', async ({ page }) => {
+test('Results and Setup lead back, and a closed Share panel stays closed', { tag: '@slow' }, async ({ page }) => {
   await sendTwo(page);
   await share(page);
   await page.locator('#share-card:popover-open').press('Escape');

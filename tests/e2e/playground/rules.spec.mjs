@@ -82,7 +82,7 @@ test('a warehouse ships once the payment is processed', { tag: '@journey' }, asy
   await expectToSurvive(page, browser, ['Checkout', 'Warehouse', 'ledger', 'notify', 'after paid, send shipped']);
 });
 
-test('a timeout is two rules, and cancels only the unpaid order', async ({ page, browser }) => {
+test('a timeout is two rules, and cancels only the unpaid order', { tag: '@slow' }, async ({ page, browser }) => {
   const you = user(page);
   await you.add('Rule');
   await you.choose('Cause', 'created', card(page).locator('p > span').first());

@@ -89,7 +89,7 @@ test('the flag says what a reset would repeat, by pointer and by keyboard', asyn
 test.describe('a phone', () => {
   test.use({ viewport: { width: 390, height: 720 }, hasTouch: true });
 
-  test('retention leaves the consumer offset below the minimum, and a finger moves the flag', async ({ page }) => {
+  test('retention leaves the consumer offset below the minimum, and a finger moves the flag', { tag: '@slow' }, async ({ page }) => {
     await processed(page, 'A1');
     for (let count = 0; count < 2; count += 1) await button(page, 'One consumer fewer').tap();
     await send(page, 'A2', 'A3', 'A4');

@@ -95,7 +95,7 @@ for (const [position, [name, sizes]] of Object.entries(WINDOWS).entries()) {
       expect(Math.min(...gaps)).toBeGreaterThanOrEqual(4);
     });
 
-    test('nothing overlaps or is too small after random actions', async ({ page }) => {
+    test('nothing overlaps or is too small after random actions', { tag: '@slow' }, async ({ page }) => {
       test.slow();
       await installClock(page, FRAME_MS);
       const user = new User(page, () => {});

@@ -151,7 +151,7 @@ test('the results cover the whole run, and an example or its evidence leads to t
   await until(page, (now) => now.time === Math.round(seconds * 1000));
 });
 
-test('the code of a change can be copied, and a shared link opens the results', async ({ page, context }) => {
+test('the code of a change can be copied, and a shared link opens the results', { tag: '@slow' }, async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
   await openLesson(page, POISON, 1000);
@@ -186,7 +186,7 @@ test('each consumer group has its own figures, and one with a problem is shown f
   await expect(chosenGroup(page)).toContainText('audit');
 });
 
-test('Setup opens beside the results, which follow its changes', async ({ page }) => {
+test('Setup opens beside the results, which follow its changes', { tag: '@slow' }, async ({ page }) => {
   await openText(page, TWO_GROUPS, 0);
   await showResults(page);
   await fromMenu(page, 'Setup');
@@ -253,7 +253,7 @@ test('the details of a comparison have the changed setting, and lead to all figu
   await expect(figure(page, 'Dead letters')).toHaveText(['1', '0']);
 });
 
-test('a chosen comparison opens at its divergence, and a linked one at the time of the link', async ({ page }) => {
+test('a chosen comparison opens at its divergence, and a linked one at the time of the link', { tag: '@slow' }, async ({ page }) => {
   await openLesson(page, POISON, 9000);
   await compareWith(page, 'concurrent');
   const atMs = await divergenceMs(page);
@@ -269,7 +269,7 @@ test('a comparison opens on the consumer group in which the runs diverge', async
   await expect(chosenGroup(page)).toHaveText([/audit/, /audit/]);
 });
 
-test('the sides of a comparison of releases are named by release, also after a reload', async ({ page }) => {
+test('the sides of a comparison of releases are named by release, also after a reload', { tag: '@slow' }, async ({ page }) => {
   await openLesson(page, POISON, 1000);
   await compareWith(page, 'model-5.5');
   const names = ['RocketMQ 5.3', 'RocketMQ 5.5'];
@@ -300,7 +300,7 @@ for (const { size, viewport, colorScheme, locale } of displayVariants(SIZES)) {
   });
 }
 
-test('the plan has its code under Details, and failed sends are in the figures and the chart', async ({ page }) => {
+test('the plan has its code under Details, and failed sends are in the figures and the chart', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openText(page, `topic orders 4 queues
 group billing reads orders concurrent, handles in 20ms..300ms

@@ -20,8 +20,8 @@ const numberIn = async (cell) => Number((await cell.textContent()).replace(/\s/g
 const queues = (page, text) => page.locator('.twin > ul > li').filter({ hasText: text });
 
 /** Defines a test that opens the Setup form, and counts what `steps` does through `user`. */
-function task(name, steps) {
-  test(name, async ({ page }) => {
+function task(name, steps, details = {}) {
+  test(name, details, async ({ page }) => {
     let actions = 0;
     const counted = (act) => (...parameters) => {
       actions += 1;
@@ -175,7 +175,7 @@ task('9: a rolling restart under production traffic, and the consumers that it n
   // One consumer has 20 threads, and a call takes 20 ms.
   await expect(sizing).toContainText('keeps up with every value');
   await expect(sizing).toContainText(/With consumers = 1, the consumers can process about 1\s000 messages a second.*threads/);
-});
+}, { tag: '@slow' });
 
 task('10: the requests of a takeover are shown by name', async (page, user) => {
   await killOneOfThree(page, user);

@@ -167,7 +167,7 @@ test.describe('on a wide screen', () => {
     await expect.poll(() => source(page)).toBe(SMALL.replace('2 queues', '3 queues').replace('at 1s', 'consumer c2 in billing\nat 1s'));
   });
 
-  test('undo and redo cover source runs, form edits, traffic and manual actions', async ({ page }) => {
+  test('undo and redo cover source runs, form edits, traffic and manual actions', { tag: '@slow' }, async ({ page }) => {
     await openText(page, SMALL, 5_000);
     const versions = [SMALL];
     const changed = async () => {
@@ -214,7 +214,7 @@ test.describe('on a wide screen', () => {
     await expect(page.getByTestId('editor')).toHaveValue(`${SMALL.replace('2 queues', '3 queues')}# unfinished\n`);
   });
 
-  test('a lesson keeps running until the lock of a killed consumer is taken over', async ({ page }) => {
+  test('a lesson keeps running until the lock of a killed consumer is taken over', { tag: '@slow' }, async ({ page }) => {
     await openLesson(page, '05-1-poison-message', 6_050);
     await openSetup(page);
     await button(setup(page), 'c2').click();

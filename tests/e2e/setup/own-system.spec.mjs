@@ -22,7 +22,7 @@ const button = (scope, name) => scope.getByRole('button', { name, exact: true })
 const openSetup = (page) => fromMenu(page, 'Setup');
 const expectAccessible = async (page, selector) => expect((await new AxeBuilder({ page }).include(selector).analyze()).violations).toEqual([]);
 
-test('the import dialog merges files, applies an answer and keeps its input when it is closed', async ({ page }) => {
+test('the import dialog merges files, applies an answer and keeps its input when it is closed', { tag: '@slow' }, async ({ page }) => {
   await openText(page, SOURCE, 0);
   await openSetup(page);
   await button(page, 'Import your setup…').click();
@@ -82,7 +82,7 @@ test('the sequence diagram follows the clock, leaves the run alone and is export
   await expect(diagram).not.toContainText('SEND_MESSAGE_V2');
 });
 
-test('a shared link has its title, tab and selection', async ({ page, context }) => {
+test('a shared link has its title, tab and selection', { tag: '@slow' }, async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openText(page, SOURCE, 5_000);
   const { hash } = await state(page);

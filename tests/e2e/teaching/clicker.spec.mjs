@@ -35,7 +35,7 @@ for (const track of sample(['20-minutes', '90-minute-workshop'], (id) => id === 
   });
 }
 
-test('an answer slide plays the result before it ticks the answer', async ({ page }) => {
+test('an answer slide plays the result before it ticks the answer', { tag: '@slow' }, async ({ page }) => {
   await openLesson(page, 'core-01-why-order-matters', 3_000);
   await page.keyboard.press('p');
   await page.keyboard.press('PageDown');

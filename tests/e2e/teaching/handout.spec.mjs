@@ -49,7 +49,7 @@ test.describe('on paper', () => {
     expect(heights.filter((height) => height > PAGE.height)).toEqual([]);
   });
 
-  test('a lesson moves to the next page instead of being split', async ({ page }) => {
+  test('a lesson moves to the next page instead of being split', { tag: '@slow' }, async ({ page }) => {
     const dialog = await openTrack(page, 'half-day');
     await upload(page, 'Open track file', 'a.track', `track 1\n${'lesson core-01-why-order-matters\n'.repeat(8)}`);
     await expect(dialog.locator('.picker-item')).toHaveCount(8);

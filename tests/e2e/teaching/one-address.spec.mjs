@@ -22,7 +22,7 @@ test("the workshop's slides fit, and show no address but its link", async ({ pag
   }
 });
 
-test('on a phone, that link lists the lessons and challenges, and opens each challenge', async ({ page }) => {
+test('on a phone, that link lists the lessons and challenges, and opens each challenge', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const dialog = await openTrack(page, TRACK);
   const rows = dialog.locator('.picker-item .picker-text');
@@ -41,7 +41,7 @@ test('the workshop is the only listed track for 90 minutes', async ({ page }) =>
   await expect(dialog.locator('.track-entry', { hasText: /90.minute/ })).toHaveText([/9 lessons · 75 min/]);
 });
 
-test('the address stays while the list is open, and Back returns to it', async ({ page }) => {
+test('the address stays while the list is open, and Back returns to it', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const dialog = await openTrack(page, TRACK);
   await page.reload();

@@ -77,7 +77,7 @@ test('a participant scans an edited workshop with an own lesson, solves a challe
   await phone.context().close();
 });
 
-test('without an own lesson the address holds the list, and a cut one says so', async ({ page, browser, baseURL }) => {
+test('without an own lesson the address holds the list, and a cut one says so', { tag: '@slow' }, async ({ page, browser, baseURL }) => {
   const fragment = await scanSlide(page, await editWorkshop(page));
   await expect(page.locator('.present-address')).toHaveText(/#track=\w{4}~C1-C3-C8-.*-C12$/);
 

@@ -21,7 +21,7 @@ test('every kind of slide can be chosen, and a reload returns to it', async ({ p
   }
 });
 
-test("a track's text slide opens from its list", async ({ page }) => {
+test("a track's text slide opens from its list", { tag: '@slow' }, async ({ page }) => {
   // A track's own address lists only what a participant can do.
   const dialog = await openTrack(page, '20-minutes');
   await dialog.getByRole('button', { name: /a workshop for 90 minutes/ }).click();

@@ -45,7 +45,7 @@ for (const [position, [width, height, locale]] of [[1280, 720, 'en-US'], [1920, 
     test.use({ viewport: { width, height }, locale });
 
     for (let first = 0; first < lessons.length; first += LESSONS_PER_TEST) {
-      test(`the slides fit, from ${lessons[first]}`, async ({ page }) => {
+      test(`the slides fit, from ${lessons[first]}`, { tag: '@slow' }, async ({ page }) => {
         test.slow();
         const failures = [];
         for (const lesson of lessons.slice(first, first + LESSONS_PER_TEST)) {

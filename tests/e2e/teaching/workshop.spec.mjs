@@ -42,7 +42,7 @@ test('a slide and its notes window survive a reload, and Page Down continues', {
   }
 });
 
-test('a reload keeps the slide if the address changes from a step to a time meanwhile', async ({ page }) => {
+test('a reload keeps the slide if the address changes from a step to a time meanwhile', { tag: '@slow' }, async ({ page }) => {
   await start(page);
   await jump(page, SLIDE.challenge - 1);
   await page.goto('./#s=07-2-ticket-45m&b=1');
@@ -55,7 +55,7 @@ test('a reload keeps the slide if the address changes from a step to a time mean
   await expect(shell(page)).toHaveAttribute('data-slide', 'step-1');
 });
 
-test('a link opens its slide, and Back and Forward lead out of and into a challenge', async ({ page }) => {
+test('a link opens its slide, and Back and Forward lead out of and into a challenge', { tag: '@slow' }, async ({ page }) => {
   await page.goto(`./#track=${TRACK}&slide=${SLIDE.challenge}`);
   await button(page, 'Show no address').click();
   await atSlide(page, SLIDE.challenge);
@@ -77,7 +77,7 @@ test('a link opens its slide, and Back and Forward lead out of and into a challe
   await expect(page.locator('.track-details h3')).toContainText('hands-on');
 });
 
-test('challenges and breaks count down, also through a detour and a reload', async ({ page }) => {
+test('challenges and breaks count down, also through a detour and a reload', { tag: '@slow' }, async ({ page }) => {
   // Playwright's own clock would hide the reload from the page.
   await page.addInitScript(() => (Date.now = () => Date.UTC(2030, 0, 1, 0, 0, Number(sessionStorage.getItem('seconds')))));
   const setSeconds = (seconds) => page.evaluate((value) => sessionStorage.setItem('seconds', value), seconds);
@@ -105,7 +105,7 @@ test('challenges and breaks count down, also through a detour and a reload', asy
   await expect(countdown(page)).toHaveText('5:00');
 });
 
-test("challenges are numbered in the track's order, also on a participant's device", async ({ page, context }) => {
+test("challenges are numbered in the track's order, also on a participant's device", { tag: '@slow' }, async ({ page, context }) => {
   await start(page);
   const names = await slidePicker(page).locator('option').allTextContents();
   expect(names.join().match(/(?<=Challenge )\d+/g).join(' ')).toBe('1 2 3 4 5 6 7 8 9 10');
@@ -124,7 +124,7 @@ test("challenges are numbered in the track's order, also on a participant's devi
   await expect(participant.locator('#task-title')).toContainText('Challenge 6 of');
 });
 
-test('every challenge fits its slide', async ({ page }) => {
+test('every challenge fits its slide', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await start(page);
   const card = page.locator('.present-card');
@@ -136,7 +136,7 @@ test('every challenge fits its slide', async ({ page }) => {
   }
 });
 
-test('a solved challenge does not get its opening caption back from a reload', async ({ page }) => {
+test('a solved challenge does not get its opening caption back from a reload', { tag: '@slow' }, async ({ page }) => {
   await fixFrameTime(page, 100);
   await start(page);
   await jump(page, SLIDE.challenge);

@@ -143,7 +143,7 @@ test('a progress import shows a lesson given by number and names an unknown one'
   await expect(dialog.getByRole('status')).toContainText(/Imported the results of 1 lesson\..*“05-1-poison-mesage”/);
 });
 
-test('"In practice" and its code appear only at the end of a lesson', async ({ page }) => {
+test('"In practice" and its code appear only at the end of a lesson', { tag: '@slow' }, async ({ page }) => {
   await openLesson(page, POISON, 5_000);
   const practice = page.getByRole('button', { name: 'In practice' });
   await page.locator('.option').first().click();

@@ -97,7 +97,7 @@ test('a digit answers an open question, and chooses a tab afterwards', async ({ 
   await expect(page.locator('.panel')).toHaveAttribute('data-tab', 'log');
 });
 
-test('the keyboard leads from a wrong answer to its reason and to another try', async ({ page }) => {
+test('the keyboard leads from a wrong answer to its reason and to another try', { tag: '@slow' }, async ({ page }) => {
   await openLesson(page, POISON, 5_000);
   await page.keyboard.press('2');
   await expect(feedback(page)).toContainText('“B2” is incorrect');

@@ -81,7 +81,7 @@ test('steps back that take several slices add up', async ({ page }) => {
   await until(page, (now) => now.event === event - 3);
 });
 
-test('undo in slices restores the run at the same time', async ({ page }) => {
+test('undo in slices restores the run at the same time', { tag: '@slow' }, async ({ page }) => {
   await page.goto(`./${link(3_000)}`);
   await until(page, (now) => now.time === 3_000 && !now.playing);
   await page.locator('.playground-send').first().click();
@@ -98,7 +98,7 @@ test('undo in slices restores the run at the same time', async ({ page }) => {
   await arrivesWith(page, END_HASH);
 });
 
-test('a link to a far position shows progress and reaches the hash of the engine', async ({ page }) => {
+test('a link to a far position shows progress and reaches the hash of the engine', { tag: '@slow' }, async ({ page }) => {
   await page.goto(`./?slow${link(END_MS)}`);
   await expect(seeking(page)).toBeVisible();
   await expect(body(page)).toHaveAttribute('data-hash', '');
