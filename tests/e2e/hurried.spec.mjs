@@ -1,6 +1,6 @@
 // People who are quicker than the page: every key meets what the one before has left, and nothing that is
 // being typed is taken away by a rendering.
-import { expect, openLesson, test, until } from './page.mjs';
+import { expect, frames, openLesson, test, until } from './page.mjs';
 
 test.use({ chosenScreen: 'workbench' });
 
@@ -24,6 +24,48 @@ test('on a slow machine each key meets what the key before has left', async ({ p
     shown.push(await page.locator('.is-slide').count());
   }
   expect(shown).toEqual([1, 0, 1, 0]);
+});
+
+/** Presses keys while the page is busy with the first one, so that all come before its queued events. */
+async function pressWhileBusy(page, keys) {
+  await page.evaluate(() => {
+    const block = () => {
+      for (const end = performance.now() + 300; performance.now() < end; );
+    };
+    addEventListener('keydown', block, { capture: true, once: true });
+  });
+  await Promise.all(keys.map((key) => page.keyboard.press(key)));
+  await frames(page, 5);
+}
+
+async function addRule(page) {
+  await page.getByRole('button', { name: 'Add', exact: true }).click();
+  await page.locator('#add-menu').getByRole('button', { name: 'Rule', exact: true }).click();
+  await expect(page.locator('.rule-card')).toBeVisible();
+}
+
+for (const [address, opener, name] of [['./#playground', 'What if…?', 'What if…?'], ['./#course', 'Teach', 'Tracks']]) {
+  test(`Enter right after Escape opens the dialog "${name}" again`, async ({ page }) => {
+    await page.goto(address);
+    const dialog = page.getByRole('dialog', { name });
+    await page.getByRole('button', { name: opener, exact: true }).press('Enter');
+    await expect(dialog).toBeVisible();
+
+    await pressWhileBusy(page, ['Escape', 'Enter']);
+    await expect(dialog).toBeVisible();
+  });
+}
+
+test('Enter right after Escape opens the card of a rule again', async ({ page }) => {
+  await page.goto('./#playground');
+  await addRule(page);
+  await page.keyboard.press('Escape');
+  await page.locator('[data-rule]').press('Enter');
+  const close = page.locator('.rule-card').getByRole('button', { name: 'Close' });
+  await expect(close).toBeFocused();
+
+  await pressWhileBusy(page, ['Escape', 'Enter']);
+  await expect(close).toBeFocused();
 });
 
 test('the body has no hash while it tells of an instant that the stage has left', async ({ page }) => {

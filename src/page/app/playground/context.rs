@@ -53,6 +53,8 @@ pub(crate) struct Playground {
     pub delay_level: u8,
     /// The position among the rules of the one whose card is open.
     pub open_rule: Option<usize>,
+    /// The number of requests for the card of a rule.
+    pub rule_requests: u32,
     /// The ready questions that need a part which the open system lacks.
     pub shop_questions: Rc<[Question]>,
     /// The index of the finding for which Results has asked for remedies.

@@ -38,6 +38,7 @@ pub(super) struct PlaygroundState {
     saved_text: Rc<str>,
     delay_level: u8,
     open_rule: Option<usize>,
+    rule_requests: u32,
 }
 
 impl App {
@@ -51,6 +52,7 @@ impl App {
             saved_text: Rc::default(),
             delay_level: 0,
             open_rule: None,
+            rule_requests: 0,
         }));
     }
 
@@ -104,11 +106,13 @@ impl App {
             Request::AddRule(group) => {
                 let position = Rules::of(&self.play.scenario().program).iter().count();
                 playground.open_rule = Some(position);
+                playground.rule_requests += 1;
                 self.handle_playground(Request::Use(Control::Rule(RuleEdit::Add(group))));
             }
             Request::OpenRule(index) => {
                 let mut rules = Rules::of(&self.play.scenario().program).iter();
                 playground.open_rule = rules.position(|(own, _)| Some(own) == index);
+                playground.rule_requests += 1;
             }
             Request::SkipWait => self.control(Controller::skip_wait),
             Request::ShowWhy(is_shown) => self.show_why(is_shown),
@@ -229,6 +233,7 @@ impl App {
             axis: TimeAxis::new(report.breaks.clone(), timeline_ms),
             delay_level: playground.delay_level,
             open_rule: playground.open_rule,
+            rule_requests: playground.rule_requests,
             shop_questions: Rc::clone(&controller.shop_questions),
             finding: playground.finding,
         })

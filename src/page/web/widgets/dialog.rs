@@ -1,9 +1,7 @@
-//! Hooks for modal dialogs controlled by application state.
+//! Modal dialogs controlled by application state.
 
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
-
-use crate::app::msg::Msg;
 
 /// Returns a ref for a `dialog` element and keeps the dialog open or closed according to `open`.
 #[hook]
@@ -24,12 +22,14 @@ pub fn use_dialog(open: bool) -> NodeRef {
     dialog
 }
 
-/// Returns a `cancel` (Escape) handler that emits `toggle` instead of letting the browser close the
-/// dialog, so that the DOM and the application state stay in sync.
-#[hook]
-pub fn use_cancel(on: &Callback<Msg>, toggle: Msg) -> Callback<Event> {
-    use_callback((on.clone(), toggle), |event: Event, (on, toggle)| {
-        event.prevent_default();
-        on.emit(toggle.clone());
+/// Returns the handler of a dialog's `cancel` event (Escape), which closes it and emits `close`.
+/// The `close` event would be too late: the browser may handle further keys before it.
+pub(crate) fn on_cancel(close: Callback<()>) -> Callback<Event> {
+    Callback::from(move |event: Event| {
+        // A file input in the dialog also fires `cancel`, when its chooser is dismissed.
+        if let Some(dialog) = event.target_dyn_into::<HtmlDialogElement>() {
+            dialog.close();
+            close.emit(());
+        }
     })
 }

@@ -24,7 +24,7 @@ use crate::web::screens::actions::by_key;
 use crate::web::screens::lesson::answering::answer_by_key;
 use crate::web::screens::presenter::controls_text::PresenterText;
 use crate::web::screens::presenter::slide_key;
-use crate::web::widgets::dialog::{use_cancel, use_dialog};
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::focus;
 use crate::web::widgets::glossary;
 use crate::web::widgets::glossary::Reader;
@@ -348,11 +348,7 @@ pub(crate) fn Legend(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = KeysText(frame.locale);
     let dialog = use_dialog(frame.help_open);
-    let oncancel = use_cancel(on, Msg::Panel(PanelMsg::ToggleHelp));
-    let close = {
-        let on = on.clone();
-        Callback::from(move |_: MouseEvent| on.emit(Msg::Panel(PanelMsg::ToggleHelp)))
-    };
+    let close = on.reform(|()| Msg::Panel(PanelMsg::ToggleHelp));
     let is_focus_view = !use_focus_view().is_workbench;
     let workbench_keys = ["Alt ←", "[", "M", ",", "+", "Z", "L", "F8", "Ctrl Enter"];
     let is_listed = |(keys, text): &(&[&str], &str)| {
@@ -395,8 +391,8 @@ pub(crate) fn Legend(props: &Props) -> Html {
         (&["?"], texts.this()),
     ];
     html! {
-        <dialog class="legend-dialog" ref={dialog} aria-label={texts.title()} {oncancel}>
-            <header><h2>{ texts.title() }</h2><button class="icon-button" aria-label={texts.close()} onclick={close}>{ icon(Icon::Cross) }</button></header>
+        <dialog class="legend-dialog" ref={dialog} aria-label={texts.title()} oncancel={on_cancel(close.clone())}>
+            <header><h2>{ texts.title() }</h2><button class="icon-button" aria-label={texts.close()} onclick={close.reform(drop)}>{ icon(Icon::Cross) }</button></header>
             <dl>
                 // Render the rows only while the dialog is open.
                 { for rows.into_iter().filter(is_listed).map(|(keys, text)| html! {

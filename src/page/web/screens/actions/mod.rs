@@ -32,7 +32,7 @@ use crate::i18n::sentence::Speaker;
 use crate::run::actions::{ActionMenu, MenuKind};
 use crate::run::data::RunData;
 use crate::web::platform::viewport;
-use crate::web::widgets::dialog::{use_cancel, use_dialog};
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 
@@ -62,9 +62,8 @@ pub(crate) fn ActionsDialog(props: &Props) -> Html {
             }
         },
     );
-    let oncancel = use_cancel(on, Msg::Run(RunMsg::ShowActions(None)));
-    let close =
-        use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::Run(RunMsg::ShowActions(None))));
+    let close = on.reform(|()| Msg::Run(RunMsg::ShowActions(None)));
+    let oncancel = on_cancel(close.clone());
     // A click on the backdrop targets the dialog element itself.
     let beside = use_callback(on.clone(), |event: MouseEvent, on| {
         let target = event.target_dyn_into::<Element>();
@@ -93,7 +92,7 @@ pub(crate) fn ActionsDialog(props: &Props) -> Html {
     html! {
         <dialog {class} {style} ref={dialog} aria-label={title.clone()} {oncancel} onclick={beside} {oncontextmenu} {onkeydown} data-testid="hands">
             <div class="hands-inner">
-                <header key="head"><h2>{ title }</h2><button class="icon-button" aria-label={text.close()} onclick={close}>{ icon(Icon::Cross) }</button></header>
+                <header key="head"><h2>{ title }</h2><button class="icon-button" aria-label={text.close()} onclick={close.reform(drop)}>{ icon(Icon::Cross) }</button></header>
                 { body }
             </div>
         </dialog>

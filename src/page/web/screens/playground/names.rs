@@ -18,7 +18,7 @@ use crate::lesson::scenario::lang;
 use crate::playground::Control;
 use crate::web::context::{Playground, use_focus_view, use_playground};
 use crate::web::diagram::control_layer;
-use crate::web::widgets::dialog::use_dialog;
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::name_field::{NameField, NameText, OnRename, STYLE, name_list};
 
@@ -168,7 +168,7 @@ pub(super) fn NamesDialog(DialogProps { frame, is_open }: &DialogProps) -> Html 
     let names = use_memo((source, frame.locale), |(source, locale)| {
         source.as_ref().map(|source| Renamable::all(source, lang(*locale)))
     });
-    let onclose = {
+    let hide = {
         let is_open = is_open.setter();
         Callback::from(move |()| is_open.set(false))
     };
@@ -176,11 +176,11 @@ pub(super) fn NamesDialog(DialogProps { frame, is_open }: &DialogProps) -> Html 
     // The page's shortcuts do not apply in the dialog.
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {
-        <dialog class="legend-dialog names-dialog" ref={dialog} aria-label={title} onclose={onclose.reform(|_| ())} {onkeydown}>
+        <dialog class="legend-dialog names-dialog" ref={dialog} aria-label={title} oncancel={on_cancel(hide.clone())} {onkeydown}>
             if let Some(names) = &*names {
                 <div class="playground-questions-title">
                     <h2>{ title }</h2>
-                    <button class="icon-button" aria-label={close} title={close} onclick={onclose.reform(|_| ())}>{ icon(Icon::Cross) }</button>
+                    <button class="icon-button" aria-label={close} title={close} onclick={hide.reform(|_| ())}>{ icon(Icon::Cross) }</button>
                 </div>
                 { name_list(names, frame.locale, &onrename(frame, &playground)) }
             }

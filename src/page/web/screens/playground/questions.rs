@@ -10,7 +10,7 @@ use crate::lesson::scenario::lang;
 use crate::playground::{ControlText, Question, is_shop};
 use crate::web::context::use_playground;
 use crate::web::screens::course::Challenges;
-use crate::web::widgets::dialog::use_dialog;
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::icon::{Icon, icon};
 
 #[component]
@@ -56,7 +56,7 @@ pub(super) fn QuestionsButton() -> Html {
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {<>
         <button class="button what-if" aria-haspopup="dialog" onclick={open}>{ icon(Icon::Branch) }{ text.what_if() }</button>
-        <dialog class="legend-dialog playground-questions" ref={dialog} aria-label={text.what_if()} onclose={set_open.reform(|_| false)} {onkeydown}>
+        <dialog class="legend-dialog playground-questions" ref={dialog} aria-label={text.what_if()} oncancel={on_cancel(set_open.reform(|()| false))} {onkeydown}>
             if *is_open {
                 <div class="playground-questions-title">
                     <h2>{ text.what_if() }</h2>

@@ -58,7 +58,8 @@ pub(super) fn RuleCard(Props { frame, .. }: &Props) -> Html {
 
     let popover = use_node_ref();
     let node = popover.clone();
-    use_effect_with(open.is_some(), move |is_open| {
+    // The browser may have closed the card, and report that only after the next request.
+    use_effect_with((open.is_some(), playground.rule_requests), move |(is_open, _)| {
         if let Some(popover) = node.cast::<HtmlElement>() {
             // Fails only for an element that is not a popover.
             let _ = popover.toggle_popover_with_force(*is_open);

@@ -9,7 +9,7 @@ use crate::app::teaching::context::Request;
 use crate::i18n::Locale;
 use crate::web::context::use_teaching;
 use crate::web::screens::workbench::panel::prose;
-use crate::web::widgets::dialog::use_dialog;
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::focus;
 
 #[derive(PartialEq, Properties)]
@@ -58,7 +58,7 @@ pub(crate) fn AddressDialog(Props { locale }: &Props) -> Html {
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
 
     html! {
-        <dialog class="teaching-dialog address-dialog" ref={dialog} aria-label={text.address()} onclose={close.reform(drop)} {onkeydown}>
+        <dialog class="teaching-dialog address-dialog" ref={dialog} aria-label={text.address()} oncancel={on_cancel(close.clone())} {onkeydown}>
             <header><h2>{ text.address() }</h2></header>
             <p>{ text.why_address() }</p>
             <form {onsubmit}>

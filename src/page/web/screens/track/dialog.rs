@@ -17,7 +17,7 @@ use crate::web::screens::export::{ClipForm, ClipText, ExportForm};
 use crate::web::screens::lesson_form::{FormText, LessonForm};
 use crate::web::screens::page_header::HeaderText;
 use crate::web::screens::presenter::controls_text::PresenterText;
-use crate::web::widgets::dialog::use_dialog;
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::storage::StorageWarning;
@@ -68,15 +68,13 @@ pub(crate) fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
         ".scenario-button, .share-button"
     };
     let close = focus::after_sending(opener, &send, Request::Show(None));
-    // A file input also fires `cancel`, when its chooser is dismissed; only `close` is the dialog's.
-    let onclose = close.reform(|_: Event| ());
     let class = classes!(
         "teaching-dialog",
         matches!(dialog, Dialog::Tracks(_) | Dialog::Track(_)).then_some("is-wide"),
         is_lesson_form.then_some("is-wide has-lesson-form")
     );
     html! {
-        <dialog {class} ref={element} aria-label={title(dialog, locale)} {onclose}>
+        <dialog {class} ref={element} aria-label={title(dialog, locale)} oncancel={on_cancel(close.clone())}>
             <header>
                 <h2>{ title(dialog, locale) }</h2>
                 <button class="icon-button" aria-label={TrackText(locale).close()} onclick={close.reform(|_| ())}>{ icon(Icon::Cross) }</button>

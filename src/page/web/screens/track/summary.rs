@@ -12,7 +12,7 @@ use crate::teaching::order_conditions::CONDITIONS;
 use crate::web::context::use_teaching;
 use crate::web::screens::presenter::{AddressButton, web_address};
 use crate::web::screens::workbench::panel::prose;
-use crate::web::widgets::dialog::use_dialog;
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 
@@ -53,7 +53,7 @@ pub(crate) fn SummaryPage(Props { locale }: &Props) -> Html {
     use_page(close.clone(), None);
 
     html! {
-        <dialog class="handout-page" ref={dialog} aria-label={OrderSummaryText(*locale).name()} tabindex="-1" onclose={close.reform(drop)}>
+        <dialog class="handout-page" ref={dialog} aria-label={OrderSummaryText(*locale).name()} tabindex="-1" oncancel={on_cancel(close.clone())}>
             <div class="handout-tools">
                 <span></span>
                 if address.is_none() { <AddressButton locale={*locale} /> }

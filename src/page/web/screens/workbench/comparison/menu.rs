@@ -11,7 +11,7 @@ use crate::app::msg::Msg;
 use crate::app::msg::{CompareMsg, PanelMsg};
 use crate::i18n::compare::CompareText;
 use crate::lesson::catalogue::LessonPosition;
-use crate::web::widgets::dialog::{use_cancel, use_dialog};
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::icon::{Icon, icon};
 
 /// Properties of [`CompareMenu`].
@@ -29,18 +29,16 @@ pub(crate) fn CompareMenu(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = CompareText(frame.locale);
     let dialog = use_dialog(frame.compare_open);
-    let oncancel = use_cancel(on, Msg::Panel(PanelMsg::ToggleCompare));
     // Compute the applicable variants only while the dialog is open.
     let scenario = (Rc::as_ptr(&frame.scenario) as usize, frame.compare_open);
     let choices = {
         let frame = frame.clone();
         use_memo(scenario, move |(_, open)| if *open { choices(&frame) } else { Vec::new() })
     };
-    let close =
-        use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::Panel(PanelMsg::ToggleCompare)));
+    let close = on.reform(|()| Msg::Panel(PanelMsg::ToggleCompare));
     html! {
-        <dialog class="legend-dialog compare-dialog" ref={dialog} aria-label={texts.choose()} {oncancel}>
-            <header key="head"><h2>{ texts.open() }</h2><button class="icon-button" aria-label={texts.close_menu()} onclick={close}>{ icon(Icon::Cross) }</button></header>
+        <dialog class="legend-dialog compare-dialog" ref={dialog} aria-label={texts.choose()} oncancel={on_cancel(close.clone())}>
+            <header key="head"><h2>{ texts.open() }</h2><button class="icon-button" aria-label={texts.close_menu()} onclick={close.reform(drop)}>{ icon(Icon::Cross) }</button></header>
             <ul key="choices">
                 { for choices.iter().enumerate().map(|(index, (against, name, text))| {
                     let (on, against) = (on.clone(), against.clone());

@@ -12,7 +12,7 @@ use crate::i18n::Locale;
 use crate::playground::job::text::ToolsText;
 use crate::playground::recent;
 use crate::playground::recent::{Entry, Status};
-use crate::web::widgets::dialog::use_dialog;
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::focus;
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::storage::text::StorageText;
@@ -64,7 +64,7 @@ pub(super) fn Recent(Props { current, locale, onopen }: &Props) -> Html {
     let is_needed = *is_open || recent::has_other_than(current);
     html! {<>
         <button class="button small" hidden={!is_needed} onclick={set_open.reform(|_| true)} title={text.recent_hint()} aria-haspopup="dialog">{ text.recent() }</button>
-        <dialog class="legend-dialog recent" ref={dialog} aria-label={text.recent_title()} onclose={set_open.reform(|_| false)} {onkeydown}>
+        <dialog class="legend-dialog recent" ref={dialog} aria-label={text.recent_title()} oncancel={on_cancel(set_open.reform(|()| false))} {onkeydown}>
             if *is_open {
                 <header>
                     <h2>{ text.recent_title() }</h2>

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::i18n::Locale;
 use crate::i18n::reference::translate;
 use crate::playground::job::text::ToolsText;
-use crate::web::widgets::dialog::use_dialog;
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::icon::{Icon, icon};
 use crate::web::widgets::prose::prose;
 
@@ -46,7 +46,7 @@ pub(super) fn Reference(props: &Props) -> Html {
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {<>
         <button class="button small" onclick={set(true).reform(drop)} title={texts.reference_hint()} aria-haspopup="dialog" data-testid="reference">{ texts.reference() }</button>
-        <dialog class="legend-dialog reference" ref={dialog} aria-label={texts.reference_title()} oncancel={set(false).reform(drop)} {onkeydown}>
+        <dialog class="legend-dialog reference" ref={dialog} aria-label={texts.reference_title()} oncancel={on_cancel(set(false))} {onkeydown}>
             if *open {
                 <header>
                     <h2>{ texts.reference_title() }</h2>

@@ -17,7 +17,7 @@ use crate::i18n::Locale;
 use crate::i18n::import::ImportText;
 use crate::playground::job::text::ToolsText;
 use crate::web::screens::workbench::panel::prose;
-use crate::web::widgets::dialog::use_dialog;
+use crate::web::widgets::dialog::{on_cancel, use_dialog};
 use crate::web::widgets::icon::{Icon, icon, sized};
 
 /// The user's input.
@@ -179,7 +179,7 @@ pub(super) fn ImportDialog(Props { locale, given, onchange, onopen }: &Props) ->
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {<>
         <button class="button small" onclick={set_open.reform(|_| true)} aria-haspopup="dialog" data-testid="import">{ text.open() }</button>
-        <dialog class="legend-dialog import" ref={dialog} aria-label={text.heading()} onclose={set_open.reform(|_| false)} {onkeydown}
+        <dialog class="legend-dialog import" ref={dialog} aria-label={text.heading()} oncancel={on_cancel(set_open.reform(|()| false))} {onkeydown}
             {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
             if *is_open {
                 <header>
