@@ -186,3 +186,22 @@ test.describe('on a touch screen', () => {
     await expect(page.locator('.motion-line')).toBeVisible();
   });
 });
+
+test('a shape that fades in keeps its elements when it is opaque', async ({ page }) => {
+  await page.goto('./#s=core-08-poison-message&b=2&view=playground');
+  await until(page, (now) => Boolean(now.hash));
+  const texts = await page.evaluate(async () => {
+    document.querySelector('[aria-label="Look inside: c1"]').click();
+    let fading = [];
+    await new Promise(requestAnimationFrame);
+    while (document.querySelector('.is-changing')) {
+      const now = [...document.querySelectorAll('.is-changing [opacity] text')];
+      if (now.length > 0) fading = now;
+      await new Promise(requestAnimationFrame);
+    }
+    return { fading: fading.length, rebuilt: fading.filter((text) => !text.isConnected).length };
+  });
+
+  expect(texts.fading).toBeGreaterThan(0);
+  expect(texts.rebuilt).toBe(0);
+});

@@ -40,17 +40,15 @@ pub(super) fn draw_items(
 
         let mut draw = Draw::new();
         let class = shape(&mut draw, item, metrics);
-        if item.opacity < 1.0 {
-            draw = draw.faded(item.opacity);
-        }
         if let Shape::Host(host, _) = item.shape {
             let class = if selection == Some(host) { "is-chosen" } else { class };
-            match host {
-                ActionTarget::Broker(id) => all.machine(key, class, ('b', id.index()), draw),
-                ActionTarget::Proxy(id) => all.machine(key, class, ('p', id.index()), draw),
-                ActionTarget::Group(id) => all.machine(key, class, ('g', id.index()), draw),
-                ActionTarget::Subject(_) => {}
-            }
+            let name = match host {
+                ActionTarget::Broker(id) => ('b', id.index()),
+                ActionTarget::Proxy(id) => ('p', id.index()),
+                ActionTarget::Group(id) => ('g', id.index()),
+                ActionTarget::Subject(_) => continue,
+            };
+            all.machine(key, class, name, item.opacity, draw);
             continue;
         }
 
@@ -72,7 +70,7 @@ pub(super) fn draw_items(
 
         let class = classes(class, &[(item.is_dim, "is-dim"), (is_selected, "is-selected")]);
         let related = if is_selectable { item.related } else { item.subject };
-        all.item(key, class, subject, related, draw);
+        all.item(key, class, subject, related, item.opacity, draw);
     }
     all
 }

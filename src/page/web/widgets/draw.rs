@@ -38,6 +38,11 @@ pub(crate) struct Timed {
     pub past: Option<&'static str>,
 }
 
+/// Returns the `opacity` attribute, which an opaque group does not have.
+fn translucent(opacity: f64) -> Option<Class> {
+    (opacity < 1.0).then(|| num(opacity).into())
+}
+
 impl Draw {
     /// Creates an empty builder.
     pub(crate) fn new() -> Self {
@@ -286,11 +291,14 @@ impl Draw {
         class: Class,
         subject: Option<Subject>,
         related: Option<Subject>,
+        opacity: f64,
         inner: Draw,
     ) {
         let id = |subject: Option<Subject>| subject.map(|subject| subject_id(subject).into());
-        let values = vec![Some(class).filter(|class| !class.is_empty()), id(subject), id(related)];
-        self.0.push(tag("g", key.into(), &["class", "data-subject", "data-of"], values, inner.0));
+        let class = Some(class).filter(|class| !class.is_empty());
+        let values = vec![class, id(subject), id(related), translucent(opacity)];
+        let names = &["class", "data-subject", "data-of", "opacity"];
+        self.0.push(tag("g", key.into(), names, values, inner.0));
     }
 
     /// Adds a group that represents a broker (`b`) or proxy (`p`), identified by its index.
@@ -299,10 +307,12 @@ impl Draw {
         key: impl Into<Key>,
         class: &'static str,
         (kind, id): (char, usize),
+        opacity: f64,
         inner: Draw,
     ) {
-        let values = vec![Some(class.into()), Some(format!("{kind}{id}").into())];
-        self.0.push(tag("g", key.into(), &["class", "data-machine"], values, inner.0));
+        let values =
+            vec![Some(class.into()), Some(format!("{kind}{id}").into()), translucent(opacity)];
+        self.0.push(tag("g", key.into(), &["class", "data-machine", "opacity"], values, inner.0));
     }
 
     pub(crate) fn add_group(
@@ -322,11 +332,6 @@ impl Draw {
             event,
         ];
         self.0.push(tag("g", key, KEYS, values, inner.0));
-    }
-
-    /// Returns the same shapes in a translucent group.
-    pub(crate) fn faded(self, opacity: f64) -> Self {
-        Self(vec![tag("g", "faded".into(), &["opacity"], vec![Some(num(opacity).into())], self.0)])
     }
 
     /// Adds an arbitrary node, which must have a key.
