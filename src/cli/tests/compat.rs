@@ -1,4 +1,4 @@
-//! The documented command line of release 87e0fa84: commands, flags, exit codes and JSON. Wording may
+//! The documented command line of release ea6b0ea6: commands, flags, exit codes and JSON. Wording may
 //! change, so no prose is compared. A recording changes only with an upgrade note.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 

@@ -14,6 +14,9 @@ const talkLinks = recorded('c08e6805/track-links');
 /** A track of format 3. */
 const PRACTICE = recordedText('68070456/hands-on.track');
 const practiceLinks = recorded('68070456/track-links');
+/** A track of format 4, whose lesson has kept its id. */
+const LESSONS = recordedText('ea6b0ea6/my-lessons.track');
+const lessonsLinks = recorded('ea6b0ea6/track-links');
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -24,6 +27,7 @@ for (const { format, name, file, link } of [
   { format: 1, name: 'Onboarding', file: TRACK, link: links.onboarding },
   { format: 2, name: 'Team talk', file: TALK, link: talkLinks.talk },
   { format: 3, name: 'Team practice', file: PRACTICE, link: practiceLinks.practice },
+  { format: 4, name: 'My lessons', file: LESSONS, link: lessonsLinks.withNotes },
 ]) {
   test(`a track file of format ${format} opens`, async ({ page }) => {
     await openTrack(page, 'half-day');
@@ -86,6 +90,14 @@ test('a progress file is imported', async ({ page }) => {
   await upload(page, 'Import progress', 'progress.txt', PROGRESS);
   await expect(dialog.locator('tbody tr', { hasText: '1.1' })).toContainText('Completed');
   expect(await saved(page, 'Export progress')).toBe(PROGRESS);
+});
+
+test('a progress file of format 2 is imported with what was solved', async ({ page }) => {
+  const progress = recordedText('ea6b0ea6/progress.txt');
+  await page.goto('./#s=05-1-poison-message&t=0&view=workbench');
+  await openDialog(page, 'My progress');
+  await upload(page, 'Import progress', 'progress.txt', progress);
+  await expect.poll(() => saved(page, 'Export progress')).toBe(progress);
 });
 
 test.describe('browser storage', () => {

@@ -73,8 +73,7 @@ test('a program written against the last release type-checks and gets the record
   const recorded = JSON.parse(read(released('results.json')));
   expect(inNode(program)).toMatchObject(recorded);
 
-  // The one change that the upgrade notes give.
-  const declarations = read(released('lockstep.d.ts')).replace("'statement-rejected';", "'statement-rejected' | 'not-tested';");
+  const declarations = read(released('lockstep.d.ts'));
   writeFileSync(join(project, 'released.d.mts'), declarations);
   const types = [...declarations.matchAll(/^export (?:interface|class) (\w+)/gm)].map(([, name]) => name);
   typeCheck('compatible.mts', `import * as current from 'lockstep-js';

@@ -133,7 +133,9 @@ export interface CheckResult {
 }
 
 export interface Failure {
-  code: 'expectation-failed' | 'statement-rejected';
+  code: 'expectation-failed' | 'statement-rejected' | 'not-tested';
+  /** For `not-tested`, the code of the warning that gives the reason. */
+  warning?: string;
   line: number;
   statement: string;
   /** What happened instead. */
@@ -265,8 +267,12 @@ export interface Order {
   text: string;
   /** The conditions of ordered messaging that fail. */
   conditions: { code: string; subject: string; text: string; remedy: string }[];
-  /** A variation of the run in which `later` overtakes `earlier`. `source` is its whole scenario. */
+  /** A variation of the run that breaks the order of `earlier` and `later`. `source` is its whole scenario. */
   counterexample: { earlier: string; later: string; text: string; source: string } | null;
+  /** The limits of a guarantee, nearest first. Only the command line fills in `source`. */
+  limits: { code: 'call-time' | 'failures' | 'outage' | 'resize'; value: number | string; text: string; source: string | null }[];
+  /** An earlier, identical consumer group, which has the counterexample. */
+  same_as: string | null;
 }
 
 /** The smallest set of changes that was found to help, replayed together. */

@@ -1,4 +1,4 @@
-// A program written against commit 87e0fa84. That release's type declarations and the program's
+// A program written against commit ea6b0ea6. That release's type declarations and the program's
 // results are beside it.
 
 export async function program({ load, LockstepError }) {
@@ -47,5 +47,20 @@ expect every message handled
       results.errors.push([error instanceof LockstepError, name, code, line, column, width, errors.length]);
     }
   }
+
+  const chain = await load(`topic orders 2 queues
+group ledger reads orders orderly, max-reconsume-times 5
+group notify reads orders orderly, max-reconsume-times 5
+producer p1 selects by hash
+consumer c1 in ledger
+consumer c2 in notify
+at 2s p1 sends A1
+after A1 handled in ledger, p1 sends A2
+expect no message dead-lettered before 1h
+run until 20s
+`);
+  chain.seek(Infinity);
+  results.limits = chain.diagnose().order.map((one) => [one.group, one.limits.map(({ code, value }) => [code, value]), one.same_as]);
+  results.untested = chain.check().failures.map(({ code, warning }) => [code, warning]);
   return results;
 }
