@@ -26,10 +26,10 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: actions/setup-java@v5
@@ -41,7 +41,7 @@ jobs:
       - name: Install the pinned Rust toolchain
         run: rustup toolchain install --no-self-update
       - name: Cache the tools of set-up
-        uses: actions/cache@v5
+        uses: actions/cache@v6
         with:
           path: ~/.cache/lockstep
           key: tools-bookworm-${{ hashFiles('xtask/src/versions.rs', 'tests/e2e/package-lock.json') }}

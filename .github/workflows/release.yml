@@ -18,7 +18,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 5
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Check the tag and extract its section of the changelog
@@ -33,7 +33,7 @@ jobs:
             echo "::error::CHANGELOG.md has no section \"## $version\"."
             exit 1
           fi
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: notes
           path: notes.md
@@ -43,10 +43,10 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Install the pinned Rust toolchain
@@ -59,7 +59,7 @@ jobs:
           mkdir assets
           cp dist/lockstep-offline.html "target/npm/lockstep-js-$version.tgz" assets/
           tar -czf "assets/lockstep-site-$version.tar.gz" dist LICENSE
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: assets-page
           path: assets
@@ -78,7 +78,7 @@ jobs:
       TARGET: ${{ matrix.target }}
       PROGRAM: ${{ matrix.program }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install the pinned Rust toolchain
@@ -92,7 +92,7 @@ jobs:
           "./$PROGRAM" check www/lessons
           mkdir assets
           tar -czf "assets/lockstep-cli-${GITHUB_REF_NAME#v}-$TARGET.tar.gz" "$PROGRAM" LICENSE
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: assets-${{ matrix.target }}
           path: assets
@@ -104,10 +104,10 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: notes
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: assets-*
           path: assets

@@ -18,6 +18,10 @@ mod run_end;
 mod syntax;
 mod warning;
 
+// Enables the features that the importer's dependencies do. Otherwise a build without the importer
+// would compile this crate and all above it again.
+use memchr as _;
+
 pub use compile::{MARGIN_MS, compile, load, missing_translations};
 pub use diagnostic::{Diagnostic, DiagnosticKind, Expected, Fix, RuleError};
 pub use edit::completion::{Completion, Mark, MarkKind, completions, marks};
