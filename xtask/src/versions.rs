@@ -1,7 +1,10 @@
 //! Pinned tool versions.
 
 /// Builds, bundles and serves the page.
-pub(crate) const TRUNK: &str = "0.21.14";
+pub(crate) const TRUNK: &str = "0.22.1";
+
+/// Oldest trunk that is used instead of [`TRUNK`]. conda-forge has no newer one.
+pub(crate) const TRUNK_MIN: &str = "0.21.14";
 
 /// Generates the JavaScript bindings; must equal the version of the crate.
 pub(crate) const WASM_BINDGEN: &str = "0.2.132";
@@ -37,7 +40,7 @@ mod tests {
     #[test]
     fn trunk_toml_names_the_same_versions() {
         let trunk = read("Trunk.toml");
-        assert!(trunk.contains(&format!("trunk-version = \"^{TRUNK}\"")));
+        assert!(trunk.contains(&format!("trunk-version = \">={TRUNK_MIN}\"")));
         assert!(trunk.contains(&format!("wasm_bindgen = \"{WASM_BINDGEN}\"")));
     }
 

@@ -16,7 +16,10 @@ pub(super) struct Tool {
     title: &'static str,
     /// Package name, the same for Cargo and conda-forge.
     package: &'static str,
+    /// The version that is downloaded or compiled.
     version: &'static str,
+    /// The oldest version that works, if others than `version` do.
+    minimum: Option<&'static str>,
     /// The executables that the project needs from the package.
     programs: &'static [&'static str],
     on_conda_forge: bool,
@@ -39,6 +42,7 @@ pub(super) const TRUNK: Tool = Tool {
     title: "trunk",
     package: "trunk",
     version: versions::TRUNK,
+    minimum: Some(versions::TRUNK_MIN),
     programs: &["trunk"],
     on_conda_forge: true,
     archive: |version, target| {
@@ -55,6 +59,7 @@ pub(super) const WASM_BINDGEN: Tool = Tool {
     title: "wasm-bindgen",
     package: "wasm-bindgen-cli",
     version: versions::WASM_BINDGEN,
+    minimum: None,
     programs: &["wasm-bindgen"],
     on_conda_forge: false,
     archive: |version, target| {
@@ -75,15 +80,15 @@ pub(super) const TEST_RUNNER: Tool = Tool {
     ..WASM_BINDGEN
 };
 
-/// Whether typing `trunk` in the user's shell runs the pinned version.
+/// Whether typing `trunk` in the user's shell runs a version that works.
 pub(super) fn trunk_is_on_user_path() -> Result<bool> {
-    which::which("trunk").map_or(Ok(false), |trunk| has_version(trunk, TRUNK.version))
+    which::which("trunk").map_or(Ok(false), |trunk| TRUNK.is_usable(trunk))
 }
 
 impl Tool {
-    /// Ensures that the pinned version is installed.
+    /// Ensures that a version that works is installed.
     pub(super) fn ensure(&self) -> Result {
-        let title = format!("{} {}", self.title, self.version);
+        let title = format!("{} {}", self.title, self.versions());
         if self.is_installed()? {
             report_ready(&title);
             return Ok(());
@@ -146,9 +151,33 @@ impl Tool {
         attempt("curl", &|log| archive::install(&release, self.programs, root, log))
     }
 
+    /// Describes the versions that work.
+    fn versions(&self) -> String {
+        match self.minimum {
+            Some(minimum) => format!("{minimum} or later"),
+            None => self.version.to_owned(),
+        }
+    }
+
+    fn accepts(&self, version: &str) -> bool {
+        let numbers = |text: &str| -> Vec<u32> {
+            text.split(['.', '-']).map_while(|part| part.parse().ok()).collect()
+        };
+        match self.minimum {
+            Some(minimum) => numbers(version) >= numbers(minimum),
+            None => version == self.version,
+        }
+    }
+
+    /// Whether `program --version` prints `NAME VERSION` with a version that works.
+    fn is_usable(&self, program: impl AsRef<OsStr>) -> Result<bool> {
+        let output = Process::new(program)?.args(["--version"]).capture();
+        Ok(output.text.split_whitespace().nth(1).is_some_and(|version| self.accepts(version)))
+    }
+
     fn is_installed(&self) -> Result<bool> {
         for program in self.programs {
-            if !has_version(program, self.version)? {
+            if !self.is_usable(program)? {
                 return Ok(false);
             }
         }
@@ -172,7 +201,8 @@ impl Tool {
         }
         Err(Error(format!(
             "the installed {} does not run or is not version {}",
-            self.package, self.version
+            self.package,
+            self.versions()
         )))
     }
 
@@ -186,7 +216,12 @@ impl Tool {
 
     /// Installs into a temporary conda environment and copies the executables out of it.
     fn install_from_conda_forge(&self, client: &str, root: &Path) -> Result {
-        conda::install(client, self.package, &format!("=={}", self.version))?;
+        let constraint = match self.minimum {
+            Some(minimum) => format!(">={minimum}"),
+            None => format!("=={}", self.version),
+        };
+        conda::install(client, self.package, &constraint)?;
+
         let bin = root.join("bin");
         fs::create_dir_all(&bin)?;
         for program in self.programs {
@@ -236,8 +271,23 @@ pub(crate) fn install(package: &str, version: &str, root: &Path, options: &[&str
         .run_logged(package, None)
 }
 
-/// Whether `program --version` prints `NAME VERSION` with the given version.
-fn has_version(program: impl AsRef<OsStr>, version: &str) -> Result<bool> {
-    let output = Process::new(program)?.args(["--version"]).capture();
-    Ok(output.text.split_whitespace().nth(1) == Some(version))
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_later_trunk_works_but_no_other_wasm_bindgen() {
+        for (version, works) in [
+            ("0.21.2", false),
+            ("unknown", false),
+            (versions::TRUNK_MIN, true),
+            (versions::TRUNK, true),
+            ("0.100.0-beta.1", true),
+        ] {
+            assert_eq!(TRUNK.accepts(version), works, "{version}");
+        }
+
+        assert!(WASM_BINDGEN.accepts(versions::WASM_BINDGEN));
+        assert!(!WASM_BINDGEN.accepts("0.2.999"));
+    }
 }

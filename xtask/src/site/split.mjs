@@ -28,6 +28,9 @@ const FIRST_MODULE_PASSES = [
 /** The name of an import of wasm-bindgen, which ends in a hash. */
 const HASHED_IMPORT = /(__wb\w+?_)([0-9a-f]{16})/g;
 
+/** The start of the names of the module and its bindings. From 0.22, trunk hashes each on its own. */
+const STEM = /lockstep-page-[0-9a-f]+/g;
+
 /** The features that rustc uses by default. The splitter does not list them in the chunk. */
 const FEATURES = ['bulk-memory', 'multivalue', 'mutable-globals', 'nontrapping-float-to-int', 'reference-types', 'sign-ext'];
 
@@ -97,14 +100,14 @@ async function buildParts({ module, splitter, wasmBindgen, wasmOpt }, scratch) {
 export async function split(folder, tools) {
   const scratch = mkdtempSync(join(tmpdir(), 'lockstep-split-'));
   const { bindings, modules } = await buildParts(tools, scratch).finally(() => rmSync(scratch, { recursive: true }));
-  const whole = readdirSync(folder).find((name) => name.endsWith('_bg.wasm'))?.replace('_bg.wasm', '');
-  if (!whole) throw new Error(`${folder} has no module: it must hold the unmodified output of trunk`);
-  for (const suffix of ['.js', '_bg.wasm']) rmSync(join(folder, whole + suffix));
+  const whole = readdirSync(folder).filter((name) => name.match(STEM));
+  if (whole.length === 0) throw new Error(`${folder} has no module: it must hold the unmodified output of trunk`);
+  for (const name of whole) rmSync(join(folder, name));
   // The files work only together, so they share one digest.
   const digest = modules.reduce((hash, { content }) => hash.update(content), createHash('sha256').update(bindings));
   const stem = `lockstep-page-${digest.digest('hex').slice(0, 16)}`;
   writeFileSync(join(folder, `${stem}.js`), bindings.replace(/(?<=')main(?=(_bg\.wasm)?')/g, stem));
   for (const { suffix, content } of modules) writeFileSync(join(folder, `${stem}_${suffix}.wasm`), content);
   const html = join(folder, 'index.html');
-  writeFileSync(html, readFileSync(html, 'utf8').replaceAll(whole, stem));
+  writeFileSync(html, readFileSync(html, 'utf8').replace(STEM, stem));
 }
