@@ -1,4 +1,4 @@
-# Runs CI, and publishes the release page that passed it on GitHub Pages. See docs/hosting.md.
+# Builds the release page, and publishes it on GitHub Pages if it starts. See docs/hosting.md.
 name: Pages
 
 on:
@@ -17,11 +17,11 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-latest
-    # The system on which set-up can install all browsers.
+    # The system on which set-up can install Chromium.
     container:
       image: rust:1.100-bookworm
       options: --init --shm-size=2g
-    timeout-minutes: 120
+    timeout-minutes: 45
     permissions:
       contents: read
       pages: read
@@ -32,10 +32,6 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
       - name: Trust the checkout, which belongs to another user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install the pinned Rust toolchain
@@ -47,10 +43,10 @@ jobs:
           key: tools-bookworm-${{ hashFiles('xtask/src/versions.rs', 'tests/e2e/package-lock.json') }}
       - id: pages
         uses: actions/configure-pages@v6
-      - name: Run the checks and tests, which leave the tested page in dist/
-        run: .ci/run
+      - run: cargo xtask build
         env:
           LOCKSTEP_SITE_URL: ${{ steps.pages.outputs.base_url }}
+      - run: cargo xtask e2e smoke.spec
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

@@ -33,7 +33,7 @@ xflags::xflags! {
         ///
         /// With apt, after confirmation:
         /// - Chromium, its headless shell, ChromeDriver and the Noto CJK fonts
-        /// - Firefox ESR, a JDK and Maven
+        /// - Firefox ESR, Maven, and JDK 25 where apt has it (Debian 12 does not)
         /// - WebKitGTK, its driver and Xvfb; the WebKit tests are skipped without them
         cmd setup {
             /// Only what `trunk serve` needs: the standard library, trunk and wasm-bindgen.

@@ -33,7 +33,7 @@ pub(crate) fn command(flags: &Setup) -> Result {
         for_page(Profile::Dev)?;
     } else {
         all(permission)?;
-        system::java(permission)?;
+        for_java(permission)?;
     }
     println!("The tools are installed ({}).", format_duration(started.elapsed()));
     if !cargo_tools::trunk_is_on_user_path()? {
@@ -56,8 +56,9 @@ pub(crate) fn all(permission: Permission) -> Result {
 }
 
 /// Installs a JDK and Maven.
-pub(crate) fn for_java() -> Result {
-    system::java(Permission::detect()?)
+pub(crate) fn for_java(permission: Permission) -> Result {
+    system::jdk(permission)?;
+    system::maven(permission)
 }
 
 /// Installs the npm tools only.

@@ -19,7 +19,9 @@ const FIREFOX_PACKAGE: &str = "firefox-esr";
 /// WebKitGTK has no headless mode, so it needs a virtual X server.
 const WEBKIT_PACKAGES: [&str; 2] = ["webkit2gtk-driver", "xvfb"];
 
-const JAVA_PACKAGES: [&str; 2] = ["openjdk-25-jdk-headless", "maven"];
+const JDK_PACKAGE: &str = "openjdk-25-jdk-headless";
+
+const MAVEN_PACKAGE: &str = "maven";
 
 /// Checks that npm and a recent Node.js are installed. Set-up never installs them.
 pub(crate) fn node() -> Result {
@@ -86,18 +88,34 @@ pub(super) fn firefox(permission: Permission) -> Result {
     })
 }
 
-/// Ensures that a recent JDK and Maven are installed.
-pub(super) fn java(permission: Permission) -> Result {
-    let javac = Process::new("javac")?.args(["--release", versions::JAVA, "--version"]);
-    if javac.capture().success && paths::which("mvn")?.is_some() {
-        report_ready("a JDK and Maven");
+/// Ensures that a recent JDK is installed. Debian 12 has none to offer.
+pub(super) fn jdk(permission: Permission) -> Result {
+    let release = versions::JAVA;
+    if Process::new("javac")?.args(["--release", release, "--version"]).capture().success {
+        report_ready(&format!("JDK {release} or later"));
         return Ok(());
     }
-    install_required("a JDK and Maven", &JAVA_PACKAGES, permission, |detail| {
+
+    let failure = |detail: &str| {
         Error(format!(
-            "`cargo xtask test --rest` needs JDK 25 or later and Maven. Install them, and try \
-             again.{detail}"
+            "the Java checks need JDK {release} or later. Install one, such as Eclipse Temurin, \
+             put its `javac` on PATH, and try again.{detail}"
         ))
+    };
+    if !are_listed(&[JDK_PACKAGE])? {
+        return Err(failure(""));
+    }
+    install_required("a JDK", &[JDK_PACKAGE], permission, failure)
+}
+
+/// Ensures that Maven is installed.
+pub(super) fn maven(permission: Permission) -> Result {
+    if let Some(maven) = paths::which("mvn")? {
+        report_ready(&maven.display().to_string());
+        return Ok(());
+    }
+    install_required("Maven", &[MAVEN_PACKAGE], permission, |detail| {
+        Error(format!("the Java checks need Maven. Install it, and try again.{detail}"))
     })
 }
 
@@ -203,22 +221,24 @@ fn has_apt() -> Result<bool> {
 /// Whether apt can install all the packages. This may update the package lists, so the caller
 /// must have obtained permission.
 fn has_packages(packages: &[&str]) -> Result<bool> {
-    let all_listed = || -> Result<bool> {
-        let output =
-            Process::new("apt-cache")?.args(["policy"]).args(packages).env("LC_ALL", "C").capture();
-        let candidates = output.text.lines().filter(|line| {
-            line.trim().strip_prefix("Candidate:").is_some_and(|version| version.trim() != "(none)")
-        });
-        Ok(candidates.count() >= packages.len())
-    };
-    if all_listed()? {
+    if are_listed(packages)? {
         return Ok(true);
     }
     // A fresh machine has no package lists yet.
     if let Some(process) = as_root(&["apt-get", "update"])? {
         process.run_logged("apt-update", None)?;
     }
-    all_listed()
+    are_listed(packages)
+}
+
+/// Whether apt's current lists have all the packages.
+fn are_listed(packages: &[&str]) -> Result<bool> {
+    let output =
+        Process::new("apt-cache")?.args(["policy"]).args(packages).env("LC_ALL", "C").capture();
+    let candidates = output.text.lines().filter(|line| {
+        line.trim().strip_prefix("Candidate:").is_some_and(|version| version.trim() != "(none)")
+    });
+    Ok(candidates.count() >= packages.len())
 }
 
 /// Prepares a command to run as root, directly or through sudo, which may ask for a password on

@@ -6,6 +6,7 @@ use std::path::Path;
 use super::counts::{Counts, Runner};
 use crate::labs::Lab;
 use crate::process::Process;
+use crate::setup::permission::Permission;
 use crate::{Error, Result, maven, paths, setup, versions};
 
 /// A slow native test writes the Code pane's files to `ARTIFACT/VERSION` in this folder.
@@ -16,7 +17,7 @@ const JAVA_OF_GENERATED: &str = "11";
 
 /// Compiles each lab with its own dependencies, and each generated file with the one that it names.
 pub(super) fn compile() -> Result<Counts> {
-    setup::for_java()?;
+    setup::for_java(Permission::detect()?)?;
 
     let mut counts = Counts::default();
     for lab in Lab::ALL {
