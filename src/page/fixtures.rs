@@ -13,6 +13,9 @@ use crate::lesson::scenario::Scenario;
 use crate::player::{Controller, Effect, Player, Viewpoint};
 use crate::playground::{Control, Experiment, Present, Report};
 
+/// The id and the source of every lesson.
+pub(crate) const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
+
 /// A playground on a machine that is so fast that no time slice ends.
 pub(crate) struct Page {
     pub player: Player,

@@ -21,6 +21,9 @@ mod lesson;
 mod player;
 mod playground;
 mod run;
+#[cfg(test)]
+#[path = "../../tests/support/sample.rs"]
+mod sample;
 mod teaching;
 mod web;
 

@@ -4,8 +4,9 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 
 use super::rng::Rng;
+use super::share;
 
-/// Default number of mutations per target.
+/// Number of mutations per target in a full run.
 const RUNS: u64 = 1_500;
 
 /// Returns the contents of the files in a repository folder.
@@ -57,7 +58,7 @@ pub(crate) fn fuzz(name: &str, target: fn(&[u8]), corpus: &[Vec<u8>]) {
     corpus.iter().for_each(|data| call(name, target, data));
     let runs = std::env::var("LOCKSTEP_FUZZ_RUNS").ok().and_then(|n| n.parse().ok());
     let mut rng = Rng(42);
-    for _ in 0..runs.unwrap_or(RUNS) {
+    for _ in 0..runs.unwrap_or(share(RUNS)) {
         call(name, target, &mutated(corpus, &mut rng));
     }
 }

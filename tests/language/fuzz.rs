@@ -1,7 +1,7 @@
 //! Fuzz tests: for any input, nothing panics, parsing is lossless and formatting is idempotent.
 
 use super::*;
-use crate::support::Part;
+use crate::support::sample::{sample, share};
 
 fn assert_invariants(text: &str) {
     let parsed = parse(text);
@@ -113,10 +113,9 @@ const PIECES: &[&str] = &[
 ];
 
 #[test]
-#[ignore = "slow"]
 fn random_pieces() {
     let mut rng = fastrand::Rng::with_seed(7);
-    for _ in 0..4_000 {
+    for _ in 0..share(4_000) {
         let count = rng.usize(0..40);
         let text: String = (0..count).map(|_| PIECES[rng.usize(0..PIECES.len())]).collect();
         assert_invariants(&text);
@@ -128,7 +127,7 @@ fn random_pieces() {
 #[test]
 fn random_characters() {
     let mut rng = fastrand::Rng::with_seed(8);
-    for _ in 0..2_000 {
+    for _ in 0..share(2_000) {
         let count = rng.usize(0..60);
         let text: String = (0..count).map(|_| rng.char(..)).collect();
         assert_invariants(&text);
@@ -139,17 +138,16 @@ fn random_characters() {
 
 #[test]
 fn mutated_scenarios() {
-    check_mutations(Part::Sample);
+    check_mutations(0..100);
 }
 
 #[test]
-#[ignore = "slow"]
 fn remaining_mutated_scenarios() {
-    check_mutations(Part::Remainder);
+    check_mutations(sample(100..1_500));
 }
 
-fn check_mutations(part: Part) {
-    for seed in part.of(0..1_500) {
+fn check_mutations(seeds: impl Iterator<Item = u64>) {
+    for seed in seeds {
         let mut rng = fastrand::Rng::with_seed(seed);
         let mut chars: Vec<char> = SAMPLE.chars().collect();
         for _ in 0..rng.usize(1..6) {

@@ -7,6 +7,8 @@ use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_scenario::SetupKey as Key;
 use lockstep_scenario::*;
 
+use crate::support::sample::sample;
+
 const EDITS_PER_SOURCE: usize = 6;
 
 #[allow(clippy::disallowed_methods, reason = "the test reads the lesson files")]
@@ -85,10 +87,9 @@ fn is_coupled(edited: Key, other: Key) -> bool {
 }
 
 #[test]
-#[ignore = "slow"]
 fn form_edits_and_source_agree() {
     let (mut applied, mut conflicts) = (0, 0);
-    for (seed, lesson) in sources().iter().enumerate() {
+    for (seed, lesson) in sample(sources().iter().enumerate()) {
         let mut rng = Rng::with_seed(seed as u64);
         let mut text = decorated(lesson, &mut rng);
         for _ in 0..EDITS_PER_SOURCE {

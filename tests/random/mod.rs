@@ -29,9 +29,11 @@ use plan::{Plan, Stack, plan};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestError, TestRng, TestRunner};
 
-/// Default number of runs, over all tests.
+use crate::support::sample::share;
+
+/// Number of runs in a full run, over all tests.
 const RUNS: u32 = 1_000;
-/// Default number of diagnosed runs. A diagnosis replays its run for every fix that it tries.
+/// Number of diagnosed runs in a full run. A diagnosis replays its run for every fix that it tries.
 const DIAGNOSED_RUNS: u32 = 150;
 /// Number of runs between two clock checks in a soak.
 const ROUND: u32 = 50;
@@ -97,7 +99,7 @@ fn tell(stories: &[judge::Story]) {
 
 /// Plays a quarter of the runs, or repeats rounds until the soak ends.
 fn explore(stacks: &'static [Stack]) {
-    let runs = variable("LOCKSTEP_RANDOM_RUNS").map_or(RUNS, |n| n.min(1 << 30) as u32);
+    let runs = variable("LOCKSTEP_RANDOM_RUNS").map_or(share(RUNS), |n| n.min(1 << 30) as u32);
     let Some(minutes) = variable("LOCKSTEP_SOAK_MINUTES") else {
         let seed = variable("LOCKSTEP_RANDOM_SEED").unwrap_or(0);
         return tell(&round(stacks, (runs.div_ceil(4), seed), judge::judge));
@@ -147,9 +149,9 @@ fn mixed_consumer_groups_keep_their_guarantees() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn diagnosis_reports_every_duplicate_loss_and_reordering() {
-    let runs = variable("LOCKSTEP_RANDOM_RUNS").map_or(DIAGNOSED_RUNS, |n| n.min(1 << 30) as u32);
+    let runs =
+        variable("LOCKSTEP_RANDOM_RUNS").map_or(share(DIAGNOSED_RUNS), |n| n.min(1 << 30) as u32);
     let seed = variable("LOCKSTEP_RANDOM_SEED").unwrap_or(0);
     let seen = round(ALL_STACKS, (runs, seed), judge::diagnosed);
     for anomaly in [Anomaly::Duplicate, Anomaly::Loss, Anomaly::Reordering] {

@@ -135,8 +135,8 @@ fn node_kinds_do_not_import_each_other() {
 
 #[test]
 fn page_modules_import_only_lower_layers() {
-    // `crate::i18n` is a re-export of `lockstep-i18n`, and `crate::fixtures` exists only in tests.
-    let violations = layer_violations("src/page", &PAGE_LAYERS, &["i18n", "fixtures"]);
+    // `crate::i18n` is a re-export of `lockstep-i18n`, and the other two exist only in tests.
+    let violations = layer_violations("src/page", &PAGE_LAYERS, &["i18n", "fixtures", "sample"]);
     assert!(violations.is_empty(), "\n{}", violations.join("\n"));
 }
 

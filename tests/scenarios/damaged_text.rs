@@ -3,16 +3,16 @@
 use std::path::PathBuf;
 
 use super::rng::Rng;
+use crate::support::sample::sample;
 
 #[test]
-#[ignore = "slow"]
 fn damaged_lessons_round_trip() {
     let folder = PathBuf::from(env!("LOCKSTEP_ROOT")).join("www/lessons");
     let mut rng = Rng(7);
     // Sorted, so that every machine damages each file in the same way.
     let mut paths: Vec<_> = std::fs::read_dir(folder).unwrap().map(|e| e.unwrap().path()).collect();
     paths.sort();
-    for path in paths {
+    for path in sample(paths) {
         let text = std::fs::read_to_string(path).unwrap();
         let original: Vec<char> = text.chars().collect();
         for _ in 0..8 {

@@ -17,6 +17,7 @@ mod targets;
 use mutation::{files, fuzz};
 
 use super::rng;
+use crate::support::sample::share;
 
 #[test]
 fn scenario_target_survives_corpus_and_mutations() {
@@ -31,7 +32,6 @@ fn session_target_survives_corpus_and_mutations() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn import_target_survives_corpus_and_mutations() {
     let mut corpus = files("tests/data/fuzz/import");
     corpus.push(corpus.join(&0));

@@ -4,6 +4,7 @@
 use lockstep_scenario::{Evidence, Program, load, play, unexpected_refusals, warnings};
 
 use super::rng::Rng;
+use crate::support::sample::share;
 
 /// Number of scenarios with a random insertion, unless `LOCKSTEP_FUZZ_RUNS` sets it.
 const RUNS: usize = 3_000;
@@ -74,7 +75,7 @@ fn inserted_punctuation_and_joining_words_are_never_misread_silently() {
     let clean = silent_run(CLEAN).expect("the clean scenario has no warnings");
     let (mut rng, mut unchanged, mut misread) = (Rng(33), 0, Vec::new());
     let runs = std::env::var("LOCKSTEP_FUZZ_RUNS").ok().and_then(|n| n.parse().ok());
-    for _ in 0..runs.unwrap_or(RUNS) {
+    for _ in 0..runs.unwrap_or(share(RUNS)) {
         let mut lines: Vec<String> = CLEAN.lines().map(str::to_owned).collect();
         let index = rng.below(lines.len());
         lines[index] = insert(&lines[index], &mut rng);

@@ -4,6 +4,7 @@ use lockstep_scenario::{Program, decode, load};
 
 use super::rng::Rng;
 use crate::support;
+use crate::support::sample::sample;
 
 /// Variants per scenario.
 const ROUNDS: usize = 6;
@@ -126,6 +127,6 @@ fn respelled_lessons_have_the_same_run() {
                 }
             }
         };
-        (0..ROUNDS).filter_map(variant).collect()
+        sample(0..ROUNDS).filter_map(variant).collect()
     });
 }

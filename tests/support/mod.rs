@@ -1,33 +1,13 @@
 //! Loading and checking scenario files, shared by the test binaries.
 #![allow(dead_code, reason = "each test takes what it needs")]
 
+pub(crate) mod sample;
+
 use std::path::{Path, PathBuf};
 
 use lockstep_i18n::Locale;
 use lockstep_i18n::expectations::happened;
 use lockstep_scenario::{Evidence, Program, State, check, format, load, parse, play};
-
-/// A part of a long sweep. `cargo xtask test` runs the sample, and a slow test the remainder.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Part {
-    Sample,
-    Remainder,
-}
-
-impl Part {
-    /// The sample has one case in this many.
-    const STRIDE: usize = 8;
-
-    pub(crate) fn of<T>(self, cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-        let is_wanted =
-            move |index: usize| index.is_multiple_of(Self::STRIDE) == (self == Self::Sample);
-        cases
-            .into_iter()
-            .enumerate()
-            .filter(move |(index, _)| is_wanted(*index))
-            .map(|(_, case)| case)
-    }
-}
 
 /// The scenario files in a repository folder and its subfolders, sorted by file name.
 pub(crate) fn files(folder: &str) -> Vec<PathBuf> {

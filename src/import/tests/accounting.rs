@@ -1,6 +1,7 @@
 //! Whatever is added to an input within RocketMQ's scope, the report mentions.
 
 use super::*;
+use crate::tests::sample::share;
 
 /// The places at which something unknown can be added: an input, a text in it, and what follows
 /// that text, with `?` for the unknown name.
@@ -29,7 +30,7 @@ const PLACES: [(&str, &str, &str); 19] = [
 #[test]
 fn every_unknown_call_key_option_and_value_is_mentioned() {
     let mut random = fastrand::Rng::with_seed(1);
-    for _ in 0..300 {
+    for _ in 0..share(300) {
         let mut inputs: Vec<(&str, String)> =
             ALL.iter().map(|input| (*input, (*input).to_owned())).collect();
         random.shuffle(&mut inputs);

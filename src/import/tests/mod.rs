@@ -12,6 +12,8 @@ mod project;
 mod recorded_spring;
 mod review;
 mod review_cases;
+#[path = "../../../tests/support/sample.rs"]
+mod sample;
 mod spring;
 mod understood;
 

@@ -2,6 +2,7 @@
 
 use super::understood::{SEND, review_of};
 use super::*;
+use crate::tests::sample::is_whole;
 
 /// Ways to surround `CODE` that keep it on some path. `N` is a number that makes names unique.
 const WRAPPERS: [&str; 14] = [
@@ -59,7 +60,6 @@ fn is_doubted(heading: &str, code: &str) -> bool {
 #[test]
 fn no_surrounding_statement_makes_unsafe_code_safe() {
     let mut random = fastrand::Rng::with_seed(110);
-    let is_whole = std::env::var_os("LOCKSTEP_WHOLE").is_some();
     let mut wrong = Vec::new();
 
     for line in
@@ -74,8 +74,8 @@ fn no_surrounding_statement_makes_unsafe_code_safe() {
         };
 
         let single =
-            WRAPPERS.iter().filter(|_| is_whole).map(|wrapper| wrap(wrapper, statements, 0));
-        let nested = (0..if is_whole { 8 } else { 2 }).map(|_| {
+            WRAPPERS.iter().filter(|_| is_whole()).map(|wrapper| wrap(wrapper, statements, 0));
+        let nested = (0..if is_whole() { 8 } else { 2 }).map(|_| {
             let levels = 0..random.usize(1..=4);
             levels.fold(statements.to_owned(), |inner, level| {
                 wrap(WRAPPERS[random.usize(..WRAPPERS.len())], &inner, level)

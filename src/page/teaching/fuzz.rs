@@ -51,6 +51,9 @@ mod mutation;
 #[path = "../../../tests/scenarios/rng.rs"]
 mod rng;
 
+#[cfg(test)]
+use crate::sample::share;
+
 #[test]
 fn track_target_survives_corpus_and_mutations() {
     mutation::fuzz("track", track, &mutation::files("tests/data/fuzz/track"));

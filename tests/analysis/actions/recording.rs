@@ -15,7 +15,8 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::{Draft, available_actions, behind, next_of};
 
 use super::fixture::{at, history, small, things, world_at};
-use crate::analysis::helpers::{LESSONS, REGRESSIONS, REPORTS, exhaustive};
+use crate::analysis::helpers::{LESSONS, REGRESSIONS, REPORTS};
+use crate::support::sample::is_whole;
 use crate::support::texts;
 
 /// The distinct commands of all actions currently offered.
@@ -98,12 +99,12 @@ fn every_action_can_be_recorded_as_a_scenario_line() {
     // The default sample is a fifth of the scenarios, plus those with a broker outage or a
     // transaction. It is chosen by file name, so adding a scenario does not change the choice for
     // the others.
-    let step = if exhaustive() { 1 } else { 5 };
+    let step = if is_whole() { 1 } else { 5 };
     for (name, text) in &all {
         let place = name.bytes().fold(0, |sum, byte| (sum * 31 + usize::from(byte)) % 1_009);
         let program = load(text).unwrap_or_else(|problems| panic!("{name}: {problems:?}"));
         let until_ms = program.until_ms;
-        let parts: &[Ms] = if exhaustive() { &[1, 2, 3] } else { &[1 + place as Ms % 3] };
+        let parts: &[Ms] = if is_whole() { &[1, 2, 3] } else { &[1 + place as Ms % 3] };
         for part in parts {
             let at_ms = (until_ms * part / 4 + place as Ms * 7).min(until_ms - 10);
             let session = at(&program, at_ms);

@@ -13,7 +13,8 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
 use lockstep_sim::session::Session;
 use lockstep_view::log::is_decision;
 
-use crate::analysis::helpers::{Scenario, applied, line_errors, map_corpus};
+use crate::analysis::helpers::{Scenario, applied, line_errors, map_sample};
+use crate::support::sample::{is_whole, share};
 
 /// Kinds of reason that must have a working fix in at least one scenario.
 const MOVABLE: &[&str] = &[
@@ -194,10 +195,9 @@ fn all_of(Scenario { name, program, .. }: &Scenario) -> (Offered, Vec<String>) {
 }
 
 #[test]
-#[ignore = "slow"]
 fn every_suggested_fix_has_its_claimed_effect() {
     let (mut offered, mut faults) = (Offered::new(), Vec::new());
-    for (of_run, wrong) in map_corpus(all_of) {
+    for (of_run, wrong) in map_sample(all_of) {
         faults.extend(wrong);
         for (word, (thought, works)) in of_run {
             let entry = offered.entry(word).or_default();
@@ -206,8 +206,10 @@ fn every_suggested_fix_has_its_claimed_effect() {
     }
     assert!(faults.is_empty(), "\n{}", faults.join("\n"));
     let total: u32 = offered.values().map(|(_, works)| works).sum();
-    assert!(total > 400, "only {total} counterfactuals were offered");
-    for word in MOVABLE {
+    assert!(total > share(400), "only {total} counterfactuals were offered");
+
+    // Some reasons occur in only one scenario.
+    for word in MOVABLE.iter().filter(|_| is_whole()) {
         let works = offered.get(*word).map_or(0, |(_, works)| *works);
         assert!(works > 0, "{word}: nothing that is offered works: {offered:?}");
     }

@@ -1,10 +1,11 @@
 //! Runs with several faults get true causes and harmless advice, or an admitted gap.
 
+use std::ops::RangeBounds;
+
 use lockstep_analysis::diagnose::RemedyKind::*;
 use lockstep_analysis::diagnose::{RemedyEffect, SymptomKind};
 
 use super::reported_cases::{case, diagnosed};
-use crate::support::Part;
 
 #[test]
 fn an_invisible_duration_covers_the_slowest_batch_twice() {
@@ -137,18 +138,21 @@ fn the_stalls_of_an_outage_are_not_blamed_on_a_poison_message() {
     assert_eq!(stalls, [1, 3], "{report}");
 }
 
+/// The number of the cases below that `cargo xtask test` checks.
+const QUICK_CASES: usize = 4;
+
 #[test]
 fn no_cause_is_named_that_the_run_contradicts() {
-    assert_no_contradicted_cause(Part::Sample);
+    assert_no_contradicted_cause(..QUICK_CASES);
 }
 
 #[test]
 #[ignore = "slow"]
 fn no_cause_is_named_that_one_of_the_remaining_runs_contradicts() {
-    assert_no_contradicted_cause(Part::Remainder);
+    assert_no_contradicted_cause(QUICK_CASES..);
 }
 
-fn assert_no_contradicted_cause(part: Part) {
+fn assert_no_contradicted_cause(part: impl RangeBounds<usize>) {
     let cases = [
         ("acknowledged-behind-a-gap", "No valid ack"),
         ("retry-before-lost-acks", "J5 was delivered to g more than once"),
@@ -235,7 +239,7 @@ fn assert_no_contradicted_cause(part: Part) {
     ];
 
     let mut found = Vec::new();
-    for (name, wrong) in part.of(cases) {
+    for (_, (name, wrong)) in cases.into_iter().enumerate().filter(|(at, _)| part.contains(at)) {
         let (_, report) = diagnosed(&case(name));
         if report.contains(wrong) {
             found.push(format!("{name} has {wrong:?}:\n{report}"));
@@ -343,6 +347,7 @@ fn a_plan_may_uncover_disorder_if_it_leaves_less_of_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_occurrence_with_two_causes_gets_both() {
     for (name, second) in [
         ("one-client-id-and-vanished-host", "c3 terminated without notifying the broker"),

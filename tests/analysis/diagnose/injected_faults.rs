@@ -18,6 +18,7 @@ use lockstep_scenario::{load, play};
 use lockstep_sim::base::rng::{Stream, Streams};
 
 use crate::account;
+use crate::support::sample::is_whole;
 
 /// Runs for each kind of fault. `LOCKSTEP_WHOLE` multiplies them by ten.
 const RUNS: u64 = 8;
@@ -133,7 +134,7 @@ fn check_fixes(text: &str, diagnosis: &Diagnosis) -> usize {
 #[test]
 #[allow(clippy::print_stdout, reason = "`--nocapture` shows the figures")]
 fn diagnosis_names_the_injected_fault() {
-    let runs = if crate::analysis::helpers::exhaustive() { 10 * RUNS } else { RUNS };
+    let runs = if is_whole() { 10 * RUNS } else { RUNS };
     let (mut with_symptoms, mut named, mut fixes, mut wrong) = (0, 0, 0, Vec::new());
     for (kind, fault) in (0..).zip(FAULTS) {
         let before = with_symptoms;

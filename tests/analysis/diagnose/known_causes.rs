@@ -41,6 +41,7 @@ fn a_changed_setting_is_restored_before_a_wait_is_tolerated() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_replay_that_a_limit_stops_proves_nothing() {
     // A1 is retried until the limit of events, which a replay with an earlier takeover reaches sooner.
     let program = load(

@@ -9,6 +9,7 @@ use lockstep_scenario::{load, play};
 use super::incidents::incident;
 use super::reported_cases::diagnosed;
 use crate::analysis::helpers::scenario;
+use crate::support::sample::sample;
 
 const TABLE: &str = include_str!("../../data/remedy-premises.txt");
 const SEEDS: u32 = 10;
@@ -81,7 +82,7 @@ fn a_cause_gets_its_remedy_with_every_seed() {
         ("simple-dead-letters", "Receive one message at a time"),
         ("silent-push-consumer", "broker.conf: channelExpiredTimeout=60000"),
     ] {
-        for seed in 1..=SEEDS {
+        for seed in sample(1..=SEEDS) {
             let answer = answer(&format!("seed {seed}\n{}", incident(name)));
             assert!(answer.contains(advice), "{name} with seed {seed}:\n{answer}");
         }

@@ -15,7 +15,11 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 
-use crate::analysis::helpers::{Scenario, Touched, Watcher, map_corpus};
+use crate::analysis::helpers::{Scenario, Touched, Watcher, map_sample};
+use crate::support::sample::is_whole;
+
+/// The number of events at the start of a run that the sample checks.
+const SAMPLED_EVENTS: u32 = 1_000;
 
 /// Maximum duration of a transient reason; `None` if it may last indefinitely.
 fn longest_ms(reason: &Reason) -> Option<Ms> {
@@ -239,7 +243,7 @@ fn check(Scenario { name, program, .. }: &Scenario) -> (Vec<String>, Vec<String>
         fact_index.update(session.facts(), session.generation());
         let touched = watcher.look(session.world(), session.facts_of(session.event()));
         checker.ask(&session, &Run::of(&session, &fact_index), &touched);
-        if checker.faults.len() > 3 {
+        if checker.faults.len() > 3 || !is_whole() && session.event() >= SAMPLED_EVENTS {
             break;
         }
     }
@@ -249,10 +253,9 @@ fn check(Scenario { name, program, .. }: &Scenario) -> (Vec<String>, Vec<String>
 }
 
 #[test]
-#[ignore = "slow"]
 fn every_waiting_message_has_a_true_reason_at_every_event() {
     let (mut words, mut faults) = (Vec::new(), Vec::new());
-    for (of_run, wrong) in map_corpus(check) {
+    for (of_run, wrong) in map_sample(check) {
         words.extend(of_run);
         faults.extend(wrong);
     }

@@ -22,9 +22,9 @@ use lockstep_sim::session::Session;
 use lockstep_view::log::is_decision;
 
 use crate::analysis::helpers::{
-    LESSONS, REPORTS, SYMPTOMS, Scenario, exhaustive, fault, map_lessons_and_reports,
-    map_scenarios, played,
+    LESSONS, REPORTS, SYMPTOMS, Scenario, fault, map_lessons_and_reports, map_scenarios, played,
 };
+use crate::support::sample::is_whole;
 
 /// Maximum number of sampled events per run.
 const LOOKS: u32 = 12;
@@ -108,7 +108,7 @@ fn explanations_are_formatted_in_both_languages() {
             decisions += u32::from(decides);
             // Sample more densely at the start, where most changes happen.
             let due = decisions.is_power_of_two() || decisions.is_multiple_of(50);
-            if !decides || !exhaustive() && (!due || looks >= LOOKS) {
+            if !decides || !is_whole() && (!due || looks >= LOOKS) {
                 continue;
             }
             looks += 1;

@@ -16,6 +16,7 @@ use lockstep_scenario::{Program, play};
 use lockstep_sim::session::Session;
 
 use crate::support;
+use crate::support::sample::sample;
 
 /// Folder of the public reports.
 pub(crate) const REPORTS: &str = "tests/data/scenarios/reports";
@@ -25,6 +26,8 @@ pub(crate) const LESSONS: &str = "www/lessons";
 pub(crate) const SYMPTOMS: &str = "tests/data/scenarios/symptoms";
 /// Folder of the regression scenarios.
 pub(crate) const REGRESSIONS: &str = "tests/data/scenarios/regressions";
+
+const CORPUS: [&str; 4] = [REPORTS, LESSONS, REGRESSIONS, SYMPTOMS];
 
 /// A scenario file of the corpus.
 pub(crate) struct Scenario {
@@ -94,22 +97,34 @@ pub(crate) fn map_scenarios<T: Send + 'static>(
     folders: &[&str],
     check: impl Fn(&Scenario) -> T + Send + Sync + 'static,
 ) -> Vec<T> {
-    let check = Arc::new(check);
-    let mut pending = Vec::new();
-    for folder in folders {
+    map_assigned(assign(folders), check)
+}
+
+/// The index within its folder assigns a scenario to the same worker in every call.
+fn assign(folders: &[&str]) -> impl Iterator<Item = (PathBuf, &'static Sender<Job>)> {
+    folders.iter().flat_map(|folder| {
         let files = support::files(folder);
         assert!(!files.is_empty(), "{folder} has no scenarios");
-        // The index within its folder assigns a scenario to the same worker in every call.
-        for (path, worker) in files.into_iter().zip(WORKERS.iter().cycle()) {
-            let (check, (sender, result)) = (Arc::clone(&check), channel());
-            pending.push((path.clone(), result));
-            let job: Job = Box::new(move |loaded| {
-                let run = || check(loaded.entry(path).or_insert_with_key(|p| Scenario::read(p)));
-                sender.send(catch_unwind(AssertUnwindSafe(run))).unwrap();
-            });
-            worker.send(job).unwrap();
-        }
+        files.into_iter().zip(WORKERS.iter().cycle())
+    })
+}
+
+fn map_assigned<T: Send + 'static>(
+    files: impl Iterator<Item = (PathBuf, &'static Sender<Job>)>,
+    check: impl Fn(&Scenario) -> T + Send + Sync + 'static,
+) -> Vec<T> {
+    let check = Arc::new(check);
+    let mut pending = Vec::new();
+    for (path, worker) in files {
+        let (check, (sender, result)) = (Arc::clone(&check), channel());
+        pending.push((path.clone(), result));
+        let job: Job = Box::new(move |loaded| {
+            let run = || check(loaded.entry(path).or_insert_with_key(|p| Scenario::read(p)));
+            sender.send(catch_unwind(AssertUnwindSafe(run))).unwrap();
+        });
+        worker.send(job).unwrap();
     }
+
     let (mut results, mut failures) = (Vec::new(), Vec::new());
     for (path, result) in pending {
         match result.recv().unwrap() {
@@ -138,14 +153,16 @@ pub(crate) fn map_lessons_and_reports<T: Send + 'static>(
 pub(crate) fn map_corpus<T: Send + 'static>(
     check: impl Fn(&Scenario) -> T + Send + Sync + 'static,
 ) -> Vec<T> {
-    let results = map_scenarios(&[REPORTS, LESSONS, REGRESSIONS, SYMPTOMS], check);
+    let results = map_scenarios(&CORPUS, check);
     assert!(results.len() > 200, "the scenarios are missing");
     results
 }
 
-/// Whether `LOCKSTEP_WHOLE` is set. Without it the two slowest tests check a fixed sample.
-pub(crate) fn exhaustive() -> bool {
-    std::env::var_os("LOCKSTEP_WHOLE").is_some()
+/// Like [`map_corpus`], for a sample of it.
+pub(crate) fn map_sample<T: Send + 'static>(
+    check: impl Fn(&Scenario) -> T + Send + Sync + 'static,
+) -> Vec<T> {
+    map_assigned(sample(assign(&CORPUS)), check)
 }
 
 #[test]

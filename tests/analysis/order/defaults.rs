@@ -15,6 +15,7 @@ use lockstep_sim::session::Session;
 use super::generated::System;
 use super::limits::has_crossed;
 use super::{run, verdicts};
+use crate::support::sample::{sample, share};
 
 const SYSTEMS: u64 = 200;
 const EXPECTATIONS: &str = "expect order kept
@@ -150,7 +151,7 @@ fn fails(count: u32) -> String {
 #[test]
 fn each_limit_holds_just_inside_and_breaks_just_outside() {
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
-    for seed in 0..SYSTEMS / 2 {
+    for seed in sample(0..SYSTEMS / 2) {
         let second_broker = if seed % 4 == 0 { "add broker b2\n" } else { "" };
         let source = faulty(seed) + second_broker;
         let session = run(&source);
@@ -183,6 +184,6 @@ fn each_limit_holds_just_inside_and_breaks_just_outside() {
     }
 
     for code in ["call-time", "failures", "outage", "resize"] {
-        assert!(counts.get(code) >= Some(&3), "{counts:?}");
+        assert!(counts.get(code) >= Some(&share(3).max(1)), "{counts:?}");
     }
 }

@@ -7,6 +7,7 @@ use fastrand::Rng;
 use lockstep_analysis::order::OrderVerdict;
 
 use super::{assert_breaks, incidents, overtaken, run, verdicts};
+use crate::support::sample::{sample, share};
 
 const SYSTEMS: u64 = 600;
 /// The variations that each guaranteed system has to survive.
@@ -191,7 +192,7 @@ fn sends(rng: &mut Rng, is_grpc: bool) -> Vec<Send> {
 /// Tests the verdict of each generated system, and counts the verdicts.
 fn check(generate: fn(u64) -> System) -> BTreeMap<&'static str, u64> {
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
-    for seed in 0..SYSTEMS {
+    for seed in sample(0..SYSTEMS) {
         let system = generate(seed);
         let source = system.source();
         let order = verdicts(&source).remove(0);
@@ -217,14 +218,14 @@ fn check(generate: fn(u64) -> System) -> BTreeMap<&'static str, u64> {
 #[test]
 fn counterexamples_are_real_and_guarantees_survive_ordinary_variations() {
     let counts = check(System::generate);
-    assert!(counts["guaranteed"] > SYSTEMS / 4, "{counts:?}");
-    assert!(counts["only-this-time"] > SYSTEMS / 4, "{counts:?}");
-    assert!(counts.get("not-guaranteed") < Some(&(SYSTEMS / 20)), "{counts:?}");
+    assert!(counts["guaranteed"] > share(SYSTEMS) / 4, "{counts:?}");
+    assert!(counts["only-this-time"] > share(SYSTEMS) / 4, "{counts:?}");
+    assert!(counts.get("not-guaranteed") < Some(&(share(SYSTEMS) / 20)), "{counts:?}");
 }
 
 #[test]
 fn the_same_holds_with_rules() {
     let counts = check(System::with_rules);
-    assert!(counts["guaranteed"] > SYSTEMS / 6, "{counts:?}");
-    assert!(counts["only-this-time"] > SYSTEMS / 10, "{counts:?}");
+    assert!(counts["guaranteed"] > share(SYSTEMS) / 6, "{counts:?}");
+    assert!(counts["only-this-time"] > share(SYSTEMS) / 10, "{counts:?}");
 }

@@ -9,7 +9,7 @@ use crate::process::Process;
 use crate::setup::permission::Permission;
 use crate::{Error, Result, maven, paths, setup, versions};
 
-/// A slow native test writes the Code pane's files to `ARTIFACT/VERSION` in this folder.
+/// A native test writes the Code pane's files to `ARTIFACT/VERSION` in this folder.
 const GENERATED: &str = "target/java/generated";
 
 /// The oldest Java that the generated files name. People paste them into existing applications.
@@ -27,7 +27,7 @@ pub(super) fn compile() -> Result<Counts> {
 
     let generated = paths::root().join(GENERATED);
     if !generated.exists() {
-        return Err(Error(format!("the slow native tests have not written {GENERATED}")));
+        return Err(Error(format!("the native tests have not written {GENERATED}")));
     }
     for artifact in file_names(&generated)? {
         for version in file_names(&generated.join(&artifact))? {

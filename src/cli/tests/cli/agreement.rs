@@ -11,6 +11,7 @@ use lockstep_sim::base::rng::{Stream, Streams};
 use serde_json::{Value, json};
 
 use crate::common::{Folder, assert_contains};
+use crate::sample::{sample, share};
 
 const SEEDED_RUNS: u64 = 200;
 
@@ -64,18 +65,18 @@ fn own_queue_count(source: &str) -> Option<u16> {
 }
 
 #[test]
-#[ignore = "slow"]
 fn on_every_lesson() {
     let folder = Folder::new(&[]);
     let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www/lessons");
     let mut count = 0;
     let mut swept = 0;
 
-    for entry in std::fs::read_dir(lessons).unwrap() {
-        let path = entry.unwrap().path();
-        if path.extension().is_none_or(|extension| extension != "scn") {
-            continue;
-        }
+    let entries = std::fs::read_dir(lessons).unwrap();
+    let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
+    paths.retain(|path| path.extension().is_some_and(|extension| extension == "scn"));
+    paths.sort();
+
+    for path in sample(paths) {
         let source = std::fs::read_to_string(&path).unwrap();
         let summary = agreed_summary(&folder, &source);
         count += 1;
@@ -117,12 +118,12 @@ fn on_seeded_runs() {
     let folder = Folder::new(&[]);
     let mut disordered = 0;
 
-    for source in (0..SEEDED_RUNS).map(seeded_run) {
+    for source in sample(0..SEEDED_RUNS).map(seeded_run) {
         let summary = agreed_summary(&folder, &source);
         assert_eq!(swept_summary(&folder, 4), summary, "{source}");
         disordered += u64::from(summary["total"]["out_of_order"] != 0);
     }
-    assert!(disordered > SEEDED_RUNS / 4, "{disordered}");
+    assert!(disordered > share(SEEDED_RUNS) / 4, "{disordered}");
 }
 
 #[test]

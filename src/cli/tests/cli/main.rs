@@ -22,6 +22,8 @@ mod order;
 mod output;
 mod remedies;
 mod run_end;
+#[path = "../../../../tests/support/sample.rs"]
+mod sample;
 mod sending_order;
 mod special_settings;
 mod spelling;

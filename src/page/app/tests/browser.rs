@@ -15,8 +15,8 @@ use crate::app::msg::{Msg, PlaybackMsg};
 use crate::app::screen::View;
 use crate::app::{focus_view, playground, setup, teaching};
 use crate::base::storage::{self, Area, in_memory};
+use crate::fixtures::LESSONS;
 
-const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
 const URL: &str = "https://example.org/lockstep/";
 const FRAME_MS: f64 = 100.0;
 

@@ -15,10 +15,12 @@ use crate::app::teaching::context::{self as teaching, LessonUse, Purpose};
 use crate::i18n::Locale;
 use crate::lesson::stops::Stop;
 use crate::playground::Control;
+use crate::sample::is_whole;
 use crate::teaching::draft::stored_lesson;
 use crate::teaching::store;
 
-const SESSIONS: u64 = 6;
+const SESSIONS: u64 = 3;
+const WHOLE_SESSIONS: u64 = 120;
 const ACTIONS: usize = 40;
 
 #[derive(Clone, Copy, Debug)]
@@ -264,7 +266,7 @@ fn session(seed: u64) {
 
 #[test]
 fn a_reload_shows_the_same_screen_and_nothing_is_lost_or_leaked() {
-    let count = if std::env::var_os("LOCKSTEP_WHOLE").is_some() { 20 * SESSIONS } else { SESSIONS };
+    let count = if is_whole() { WHOLE_SESSIONS } else { SESSIONS };
     // Each thread has its own storage.
     let fails =
         |seed: &u64| std::thread::scope(|scope| scope.spawn(|| session(*seed)).join().is_err());

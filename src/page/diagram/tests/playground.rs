@@ -14,6 +14,7 @@ use crate::lesson::scenario::Scenario;
 use crate::lesson::stops::Stop;
 use crate::playground::tests::play_randomly;
 use crate::run::activity::Activity;
+use crate::sample::sample;
 
 /// The diagram areas of a desktop, a laptop, a slide and a phone.
 const VIEWPORTS: [Viewport; 4] = [
@@ -80,10 +81,9 @@ pub(super) fn covering_controls(picture: &Picture) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "slow"]
 fn nothing_overlaps() {
     let mut found = Vec::new();
-    for seed in 0..60 {
+    for seed in sample(0..60) {
         play_randomly(seed, |page| {
             for (picture, viewport) in pictures(page).iter().zip(VIEWPORTS) {
                 let faults = faults(picture).into_iter().chain(covering_controls(picture));

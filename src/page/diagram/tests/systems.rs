@@ -19,6 +19,7 @@ use crate::diagram::label_text::LabelText;
 use crate::i18n::Locale;
 use crate::i18n::focus_view::SceneText;
 use crate::lesson::stops::Stop;
+use crate::sample::{sample, share};
 
 const SYSTEMS: u64 = 300;
 
@@ -28,7 +29,6 @@ fn every_generated_system_has_a_truthful_diagram() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn every_generated_system_has_a_truthful_diagram_in_the_workbench() {
     check_systems(true);
 }
@@ -37,7 +37,7 @@ fn check_systems(is_workbench: bool) {
     let mut found = Vec::new();
     let mut details = Vec::new();
 
-    for seed in 0..SYSTEMS {
+    for seed in sample(0..SYSTEMS) {
         let mut rng = Rng::with_seed(seed);
         let mut fixture = Fixture::new(&system(&mut rng));
         let locale = Locale::ALL[rng.usize(..2)];
@@ -99,7 +99,7 @@ fn check_systems(is_workbench: bool) {
     assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
 
     // Tiles fit only two of the areas of the workbench.
-    let least = if is_workbench { 30 } else { 100 };
+    let least = share(if is_workbench { 30 } else { 100 });
     for detail in [Detail::Tiles, Detail::Rows, Detail::Strips] {
         assert!(details.iter().filter(|other| **other == detail).count() > least, "{detail:?}");
     }

@@ -15,6 +15,7 @@ use crate::player::commentary::READING_MS;
 use crate::playground::{
     Clients, Control, Counters, Headline, NEW_SHOP, Observed, Question, STARTER_READY_MS,
 };
+use crate::sample::sample;
 
 const MAX_WORDS: usize = 25;
 const WATCHED_MS: f64 = 30_000.0;
@@ -225,7 +226,7 @@ fn a_skipped_wait_takes_its_sentence_with_it() {
 #[test]
 fn the_sentence_can_be_read_whatever_the_user_does() {
     let mut faults = BTreeSet::new();
-    for seed in 0..100 {
+    for seed in sample(0..100) {
         let mut rng = Rng::with_seed(seed);
         let mut reader = Reader::shop();
         for _ in 0..8 {

@@ -14,6 +14,7 @@ use crate::diagram::tests::generated::{END_MS, system};
 use crate::diagram::tests::{Fixture, LAPTOP, LESSONS, PLAYGROUND_VIEWPORTS, VIEWPORTS};
 use crate::lesson::stops::{Stop, stops};
 use crate::run::motion::{Action, Decision, Kind, Motion, Passage, Request};
+use crate::sample::{sample, share};
 
 /// The diagram areas of a desktop, a slide, a phone and a window of 1366x650.
 const SIZES: [Viewport; 4] = [VIEWPORTS[0], VIEWPORTS[1], VIEWPORTS[2], LAPTOP];
@@ -217,10 +218,17 @@ fn records(fact: Fact, kind: Kind) -> bool {
 }
 
 #[track_caller]
-fn assert_sound_lessons(is_core: bool) {
+fn lessons(is_core: bool) -> impl Iterator<Item = (&'static str, &'static str)> {
+    LESSONS.iter().copied().filter(move |(id, _)| id.starts_with("core") == is_core)
+}
+
+fn assert_sound_lessons(
+    lessons: impl Iterator<Item = (&'static str, &'static str)>,
+    least_motions: usize,
+) {
     let mut found = Vec::new();
     let mut motions = 0;
-    for (id, text) in LESSONS.iter().filter(|(id, _)| id.starts_with("core") == is_core) {
+    for (id, text) in lessons {
         let mut film = Film::of(Fixture::with_id(id, text));
         let all = stops(&film.fixture.scenario.program, true);
         for &[from, to] in
@@ -237,26 +245,24 @@ fn assert_sound_lessons(is_core: bool) {
             }
         }
     }
-    assert!(motions > 2_000, "{motions}");
+    assert!(motions > least_motions, "{motions}");
     assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
 }
 
 #[test]
 fn the_passages_of_the_core_course_are_continuous_and_true() {
-    assert_sound_lessons(true);
+    assert_sound_lessons(lessons(true), 2_000);
 }
 
 #[test]
-#[ignore = "slow"]
 fn the_passages_of_the_library_are_continuous_and_true() {
-    assert_sound_lessons(false);
+    assert_sound_lessons(sample(lessons(false)), share(2_000));
 }
 
 #[test]
-#[ignore = "slow"]
 fn the_passages_of_generated_playground_runs_are_continuous_and_true() {
     let mut found = Vec::new();
-    for seed in 0..24 {
+    for seed in sample(0..24) {
         let mut rng = Rng::with_seed(seed);
         let mut film = Film::of(Fixture::new(&system(&mut rng)));
         let cue = film.fixture.open_playground();

@@ -20,6 +20,7 @@ use crate::lesson::stops::Stop;
 use crate::player::{Pacing, session};
 use crate::playground::{Clients, Question, STARTER, STARTER_READY_MS};
 use crate::run::motion::{Kind, Playhead, Request};
+use crate::sample::share;
 
 const LAPTOP: Viewport = PLAYGROUND_VIEWPORTS[1];
 /// A real time that changes no picture, but that rounding does not lose.
@@ -334,9 +335,8 @@ fn actions_in_mid_passage_are_continuous_and_true() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn actions_with_the_remaining_seeds_are_continuous_and_true() {
-    check_random_actions(15..100);
+    check_random_actions(15..15 + share(85));
 }
 
 fn check_random_actions(seeds: std::ops::Range<u64>) {

@@ -5,6 +5,8 @@ use lockstep_sim::base::listener::ListenerKind;
 
 use super::super::{Behaviour, Clients, Control, Conversion, Difference};
 use super::Page;
+use crate::fixtures::LESSONS;
+use crate::sample::sample;
 
 /// Switches, and returns what did not carry over.
 fn switch(page: &mut Page, clients: Clients) -> Vec<Difference> {
@@ -122,22 +124,15 @@ fn a_send_of_the_wrong_type_offers_the_topic_type() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn every_lesson_can_be_switched() {
     let mut failed = Vec::new();
 
-    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/www/lessons")).unwrap() {
-        let path = entry.unwrap().path();
-        if path.extension().is_none_or(|extension| extension != "scn") {
-            continue;
-        }
-
-        let text = std::fs::read_to_string(&path).unwrap();
+    for (id, text) in sample(LESSONS) {
         for clients in [Clients::Grpc, Clients::Remoting] {
-            let result = Conversion::of(&text, clients)
+            let result = Conversion::of(text, clients)
                 .map(|new| Clients::of(&Setup::read(&new.text).unwrap()));
             if result != Ok(Some(clients)) {
-                failed.push(format!("{}: {clients:?}: {result:?}", path.display()));
+                failed.push(format!("{id}: {clients:?}: {result:?}"));
             }
         }
     }

@@ -5,6 +5,7 @@ use super::super::{Behaviour, Clients, Concern, Control, Question, STARTER};
 use super::questions::{WATCHED_MS, asked};
 use super::{Page, play_randomly, run_until};
 use crate::i18n::Locale;
+use crate::sample::share;
 
 const SEEDED_RUNS: usize = 100;
 
@@ -155,7 +156,6 @@ fn every_question_that_ends_in_harm_has_a_fix_or_advice() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn in_seeded_runs_a_fix_has_the_figures_of_its_card_and_can_be_undone() {
     let has_fix = |seed: &u64| {
         let mut tried = None;
@@ -167,7 +167,8 @@ fn in_seeded_runs_a_fix_has_the_figures_of_its_card_and_can_be_undone() {
         });
         tried > Some(0)
     };
-    assert_eq!((0..1_000).filter(has_fix).take(SEEDED_RUNS).count(), SEEDED_RUNS);
+    let runs = share(SEEDED_RUNS);
+    assert_eq!((0..1_000).filter(has_fix).take(runs).count(), runs);
 }
 
 #[test]

@@ -4,7 +4,9 @@ use lockstep_scenario::{Lang, NameError, NameKind, Renamable, SetupEdit, SetupEr
 
 use super::super::{Addition, Control, NEW_SHOP, STARTER_READY_MS, is_shop};
 use super::{Page, run_until};
+use crate::fixtures::LESSONS;
 use crate::i18n::Locale;
+use crate::sample::sample;
 
 fn shop() -> String {
     format!(
@@ -154,24 +156,21 @@ fn a_word_that_only_looks_like_the_name_stays() {
 }
 
 #[test]
-#[cfg(not(target_arch = "wasm32"))]
 fn every_lesson_has_the_same_run_with_other_names() {
-    let files = std::fs::read_dir("www/lessons").unwrap().map(|entry| entry.unwrap().path());
     let mut changed = Vec::new();
 
-    for path in files.filter(|path| path.extension().is_some_and(|ending| ending == "scn")) {
-        let source = std::fs::read_to_string(&path).unwrap();
-        let mut renamed = source.clone();
-        for (target, _) in Renamable::all(&source, Lang::En) {
+    for (id, source) in sample(LESSONS) {
+        let mut renamed = (*source).to_owned();
+        for (target, _) in Renamable::all(source, Lang::En) {
             let Renamable::Item(_, old) = &target else { continue };
             let edit = SetupEdit::Rename(target.clone(), format!("{old}-own"));
             match edit.apply(&renamed) {
                 Ok(text) => renamed = text,
-                Err(error) => changed.push(format!("{}: {old}: {error:?}", path.display())),
+                Err(error) => changed.push(format!("{id}: {old}: {error:?}")),
             }
         }
-        if facts(&renamed) != facts(&source) {
-            changed.push(path.display().to_string());
+        if facts(&renamed) != facts(source) {
+            changed.push((*id).to_owned());
         }
     }
     assert_eq!(changed, [""; 0]);

@@ -15,6 +15,7 @@ use super::super::{Addition, Behaviour, Challenge, Clients, Control, SendStyle};
 use super::{Page, claims, run_until};
 use crate::i18n::Locale;
 use crate::lesson::catalogue::LESSONS;
+use crate::sample::{is_whole, sample};
 
 const SEQUENCES: u64 = 200;
 const CONTROLS: usize = 7;
@@ -226,11 +227,10 @@ fn use_menu(random: &mut fastrand::Rng, page: &mut Page) {
 }
 
 #[test]
-#[ignore = "slow"]
 fn after_several_faults_the_sentence_is_true_and_blames_only_needed_actions() {
     let mut faults = Vec::new();
     let mut kinds = BTreeSet::new();
-    for seed in 0..FAULT_SEQUENCES {
+    for seed in sample(0..FAULT_SEQUENCES) {
         let mut random = fastrand::Rng::with_seed(seed);
         let mut page = open_system(&mut random);
         let mut check = |page: &mut Page, wait_ms| {
@@ -278,15 +278,15 @@ fn after_several_faults_the_sentence_is_true_and_blames_only_needed_actions() {
         "rerouted",
         "awaiting",
     ] {
-        assert!(kinds.contains(kind), "no sequence led to {kind}: {kinds:?}");
+        // The sample is too small for the rare kinds.
+        assert!(kinds.contains(kind) || !is_whole(), "no sequence led to {kind}: {kinds:?}");
     }
 }
 
 #[test]
-#[ignore = "slow"]
 fn counters_sentences_and_links_agree_with_the_run() {
     let (mut faults, mut checked_kinds) = (Vec::new(), BTreeSet::new());
-    for seed in 0..SEQUENCES {
+    for seed in sample(0..SEQUENCES) {
         play_randomly(seed, |page| {
             faults.extend(
                 check_report(page, &mut checked_kinds)

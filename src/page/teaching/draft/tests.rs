@@ -4,12 +4,12 @@ use lockstep_scenario::{Lang, Program, load};
 
 use super::*;
 use crate::base::storage::{self, Area, in_memory, title_of};
+use crate::fixtures::LESSONS;
 use crate::i18n::panel::new_scenario;
 use crate::lesson::scenario::{FIRST, FIRST_TEXT};
 use crate::playground::{Clients, OutcomeText, Question, STARTER, propose_steps};
 use crate::teaching::store;
 
-const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
 const CRASH: &str = "at 3s p1 sends A1\nat 3.3s p1 sends A2\nat 4s c1 crashes\n";
 
 fn prose(text: &str) -> Prose {

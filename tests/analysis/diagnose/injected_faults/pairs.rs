@@ -15,9 +15,10 @@ use lockstep_sim::session::Session;
 
 use super::faults::{Client, FAULTS, FAULTS_OF_PAIRS, Fault, Setup};
 use super::{account, check_fixes, setup, without_fixes};
+use crate::support::sample::share;
 
-/// The number of pairs. `LOCKSTEP_WHOLE` multiplies it by five.
-const PAIRS: u64 = 30;
+/// The number of pairs in a full run.
+const PAIRS: u64 = 150;
 
 /// A scenario with two faults, and with each of them alone.
 struct Pair {
@@ -182,7 +183,7 @@ fn harm(text: &str, diagnosis: &Diagnosis) -> Option<&'static str> {
 #[allow(clippy::print_stdout, reason = "`--nocapture` shows the figures")]
 fn no_cause_is_false_and_every_fix_and_plan_has_its_effect() {
     let seed = std::env::var("LOCKSTEP_PAIRS_SEED").map_or(0, |seed| seed.parse().unwrap());
-    let count = if crate::analysis::helpers::exhaustive() { 5 * PAIRS } else { PAIRS };
+    let count = share(PAIRS);
     let mut rng = Streams::new(seed);
     let (mut total, mut explained, mut fixes, mut plans, mut wrong) = (0, 0, 0, 0, Vec::new());
     for pair in std::iter::repeat_with(|| draw(&mut rng)).flatten().take(count as usize) {

@@ -16,6 +16,7 @@ use crate::diagram::layout::{Anchor, Picture};
 use crate::diagram::scene::{Cue, Scene};
 use crate::i18n::Locale;
 use crate::lesson::stops::{Stop, stops};
+use crate::sample::sample;
 
 const SYSTEMS: u64 = 60;
 
@@ -68,11 +69,10 @@ fn every_node_agrees_with_the_engine_at_every_lesson_step() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn every_node_of_a_generated_system_agrees_with_the_engine_and_fits() {
     let mut found = Vec::new();
 
-    for seed in 0..SYSTEMS {
+    for seed in sample(0..SYSTEMS) {
         let mut rng = Rng::with_seed(seed);
         let mut fixture = Fixture::new(&system(&mut rng));
         let locale = Locale::ALL[rng.usize(..2)];

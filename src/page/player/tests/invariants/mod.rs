@@ -26,6 +26,7 @@ use crate::diagram::tests::{
 use crate::lesson::stops::stops;
 use crate::playground::{Clients, Question, STARTER_READY_MS};
 use crate::run::motion::{Motion, Passage};
+use crate::sample::{is_whole, sample};
 
 /// A laptop and a phone.
 const LESSON_SIZES: [Viewport; 2] = [LAPTOP, VIEWPORTS[2]];
@@ -134,6 +135,7 @@ pub(super) use lines::{short_lines, undrawn_in_line};
 #[derive(Default)]
 struct Tally {
     passages: usize,
+    runs: BTreeSet<String>,
     found: Vec<(String, Violation)>,
 }
 
@@ -141,6 +143,7 @@ impl Tally {
     fn add(&mut self, place: &str, viewport: Viewport, mut found: Vec<Violation>) {
         found.dedup();
         self.passages += 1;
+        self.runs.insert(run_of(place));
         let place = format!("{place} {}px", viewport.size.0);
         self.found.extend(found.into_iter().map(|violation| (place.clone(), violation)));
     }
@@ -192,16 +195,18 @@ impl Tally {
     fn assert_only(&self, known: &str) {
         let lines = known.lines().filter(|line| !line.starts_with('#'));
         let entries = lines.filter_map(|line| line.split_once(": "));
+        let is_checked = |entry: &&str| {
+            is_whole() || entry.split_once('=').is_none_or(|(run, _)| self.runs.contains(run))
+        };
         let known: BTreeSet<String> = entries
             .flat_map(|(invariant, runs)| {
-                runs.split(' ').map(move |run| format!("{invariant} {run}"))
+                runs.split(' ').filter(is_checked).map(move |run| format!("{invariant} {run}"))
             })
             .collect();
 
-        // A run is named by the first two parts of its id.
         let mut counts = BTreeMap::<String, usize>::new();
         for (place, (invariant, _)) in &self.found {
-            let run = place.split([' ', '-']).take(2).collect::<Vec<_>>().join("-");
+            let run = run_of(place);
             *counts.entry(format!("{invariant:?} {run}")).or_default() += 1;
         }
 
@@ -214,6 +219,11 @@ impl Tally {
         assert!(self.passages >= least_passages, "{}", self.passages);
         assert!(self.found.is_empty(), "{}", self.report());
     }
+}
+
+/// A run is named by the first two parts of its id.
+fn run_of(place: &str) -> String {
+    place.split([' ', '-']).take(2).collect::<Vec<_>>().join("-")
 }
 
 fn is_in_talk(id: &str) -> bool {
@@ -304,17 +314,17 @@ fn the_invariants_hold_with_rules() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn the_library_has_no_new_violations() {
-    Tally::of_lessons(|id| !is_in_talk(id) && !id.starts_with("core"))
-        .assert_only(include_str!("library.txt"));
+    let ids = LESSONS.iter().map(|(id, _)| *id);
+    let library =
+        Vec::from_iter(sample(ids.filter(|id| !is_in_talk(id) && !id.starts_with("core"))));
+    Tally::of_lessons(|id| library.contains(&id)).assert_only(include_str!("library.txt"));
 }
 
 #[test]
-#[ignore = "slow"]
 fn generated_systems_have_no_new_violations() {
     let mut tally = Tally::default();
-    for seed in 0..100 {
+    for seed in sample(0..100) {
         let mut rng = Rng::with_seed(seed);
         let source = system(&mut rng);
         let viewport = PLAYGROUND_SIZES[seed as usize % PLAYGROUND_SIZES.len()];

@@ -73,7 +73,6 @@ at 2s c stops
 ";
 
 #[test]
-#[ignore = "slow"]
 fn every_file_names_the_artifact_to_compile_it_with() {
     let mut sources: Vec<String> = built_in().into_iter().map(|(_, source)| source).collect();
     sources.extend(["4.6", "4.9", "5.5"].map(|model| RARE_CLASSIC.replace("MODEL", model)));

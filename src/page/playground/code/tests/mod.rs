@@ -18,10 +18,11 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::session::Session;
 
 use super::{Clients, Code, Marker, Part, calls};
+use crate::fixtures::LESSONS;
 use crate::playground::tests::play_randomly;
 use crate::playground::{Clients as ClientType, Question, STARTER};
+use crate::sample::{sample, share};
 
-const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
 const SEEDS: u64 = 100;
 /// The number of events of a run at which the tokens are compared.
 const MAX_EVENTS: u32 = 1_500;
@@ -41,8 +42,9 @@ fn built_in() -> Vec<(String, String)> {
     all
 }
 
-fn with_seeded(mut all: Vec<(String, String)>) -> Vec<(String, String)> {
-    for seed in 0..SEEDS {
+fn with_seeded(built_in: Vec<(String, String)>) -> Vec<(String, String)> {
+    let mut all = Vec::from_iter(sample(built_in));
+    for seed in sample(0..SEEDS) {
         let mut source = String::new();
         play_randomly(seed, |page| source = page.text());
         all.push((format!("seed {seed}"), source));
@@ -97,7 +99,6 @@ fn ordering(session: &Session, group: &str, topic: &str) -> String {
 }
 
 #[test]
-#[ignore = "slow"]
 fn importing_the_code_gives_the_same_ordering_settings() {
     let mut differences = Vec::new();
     let mut seen = BTreeSet::new();
@@ -129,7 +130,7 @@ fn importing_the_code_gives_the_same_ordering_settings() {
         }
     }
     assert!(
-        seen.len() > 100 && differences.is_empty(),
+        seen.len() > share(100) && differences.is_empty(),
         "{}\n{}",
         seen.len(),
         differences.join("\n")
@@ -137,7 +138,6 @@ fn importing_the_code_gives_the_same_ordering_settings() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn the_tokens_are_the_calls_that_have_started_and_not_ended() {
     let mut compared = 0;
     for (name, source) in with_seeded(built_in()) {
@@ -173,7 +173,7 @@ fn the_tokens_are_the_calls_that_have_started_and_not_ended() {
             compared += shown.len();
         }
     }
-    assert!(compared > 10_000, "{compared}");
+    assert!(compared > share(10_000), "{compared}");
 }
 
 #[test]
