@@ -4,12 +4,14 @@
 // The release build is served with Brotli. The first picture is the opening scene in the HTML.
 import { brotliCompressSync } from 'node:zlib';
 
-import { chromium } from '@playwright/test';
-
-import { baseURL, launchOptions } from './browser.mjs';
+import { verdict } from './bench-frames.mjs';
+import { rounds, runCase } from './bench-runner.mjs';
+import { baseURL } from './browser.mjs';
 import { downloadSite, serve } from './site.mjs';
 
-const ROUNDS = 5;
+const ROUNDS = rounds(5);
+/** From the module's start to the first moving message. */
+const MOVEMENT_TARGET_MS = 100;
 const NETWORKS = [
   ['unthrottled', null],
   ['10 Mbit/s, 40 ms', { offline: false, latency: 40, downloadThroughput: 10e6 / 8, uploadThroughput: -1 }],
@@ -51,15 +53,15 @@ async function visit(context, url, network) {
 function report(name, visits) {
   const median = (index) => visits.map((times) => times[index]).sort((a, b) => a - b)[Math.floor(visits.length / 2)].toFixed(0);
   const movement = `first moving message ${median(1)} ms, or ${median(2)} ms after the module's start`;
-  console.log(`${name.padEnd(30)} first picture ${median(0)} ms, ${movement} (medians of ${visits.length})`);
+  const target = `target ${MOVEMENT_TARGET_MS} ms ${verdict(Number(median(2)), MOVEMENT_TARGET_MS)}`;
+  console.log(`${name.padEnd(30)} first picture ${median(0)} ms, ${movement}; ${target} (medians of ${visits.length})`);
 }
 
 const files = await downloadSite(baseURL);
 for (const [path, content] of files) files.set(path, brotliCompressSync(content));
 const sendCompressed = (response, content) => response.writeHead(200, { 'Content-Encoding': 'br', 'Cache-Control': 'no-cache' }).end(content);
 
-const browser = await chromium.launch(launchOptions);
-try {
+async function loading(browser) {
   const repeats = [];
   for (const [name, network] of NETWORKS) {
     const visits = [];
@@ -74,9 +76,6 @@ try {
     report(`first visit, ${name}`, visits);
   }
   report('repeat visit, no server', repeats);
-} catch (error) {
-  console.error(`Loading could not be measured: ${error.message}`);
-  process.exitCode = 1;
-} finally {
-  await browser.close();
 }
+
+await runCase({ loading });

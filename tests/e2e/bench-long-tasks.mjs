@@ -1,8 +1,8 @@
 // Reports the longest main-thread task while the page seeks to the end of heavy scenarios, and
-// while it reloads there. `cargo xtask bench` starts this. Arguments select scenarios by a part of
-// their name.
-import { chromium } from '@playwright/test';
-import { baseURL, launchOptions } from './browser.mjs';
+// while it reloads there. `cargo xtask bench` starts this.
+import { runCase } from './bench-runner.mjs';
+import { baseURL } from './browser.mjs';
+import { sample } from './sampling.mjs';
 
 const TARGET_MS = 100;
 /** Real time after which a seek is cancelled. Each scenario has two seeks. */
@@ -41,6 +41,8 @@ const SCENARIOS = {
   'gRPC, 1,024 queues': { queues: 1024, consumers: 4, kind, lines: burst },
   'gRPC, 200 consumers': { queues: 256, consumers: 200, kind, lines: burst },
 };
+
+const SAMPLE = ['classic, 10,000 messages', 'gRPC, 100,000 messages'];
 
 /** Runs in the page before its own scripts. */
 function observeTasks() {
@@ -82,29 +84,26 @@ function cell({ ms, isCancelled }) {
   return `${time.padStart(6)} ms${ms > TARGET_MS ? ' MISSED' : ''}${isCancelled ? ' (cancelled)' : ''}`.padEnd(30);
 }
 
-const wanted = process.argv.slice(2);
-const browser = await chromium.launch(launchOptions);
-console.log(`Longest main-thread task (target ${TARGET_MS} ms; a seek is cancelled after ${SEEK_LIMIT_MS / 1000} s)`);
-console.log(`${'Scenario'.padEnd(30)}${'      End'.padEnd(30)}   Reload`);
-for (const [name, shape] of Object.entries(SCENARIOS)) {
-  if (wanted.length > 0 && !wanted.some((part) => name.includes(part))) continue;
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
-  try {
+async function longTasks(browser) {
+  console.log(`Longest main-thread task (target ${TARGET_MS} ms; a seek is cancelled after ${SEEK_LIMIT_MS / 1000} s)`);
+  console.log(`${'Scenario'.padEnd(30)}${'      End'.padEnd(30)}   Reload`);
+
+  for (const [name, shape] of sample(Object.entries(SCENARIOS), ([name]) => SAMPLE.includes(name))) {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
     const address = (ms) => new URL(`./#x=${encodeURIComponent(scenario(shape))}&t=${ms}`, baseURL).href;
     await page.addInitScript(observeTasks);
     await page.goto(address(0));
     await settled(page, 60_000);
     await measure(page);
+
     await page.keyboard.press('End');
     const end = await measure(page);
+
     await page.evaluate((url) => history.replaceState(null, '', url), address(FAR_MS));
     await page.reload();
     console.log(`${name.padEnd(30)}${cell(end)}${cell(await measure(page))}`.trimEnd());
-  } catch (error) {
-    console.error(`${name}: ${error.message}`);
-    process.exitCode = 1;
-  } finally {
     await page.close();
   }
 }
-await browser.close();
+
+await runCase({ 'long-tasks': longTasks });

@@ -3,14 +3,14 @@
 //
 // Frames with a click are reported separately.
 import { readFileSync } from 'node:fs';
-import { chromium } from '@playwright/test';
 import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
-import { baseURL, launchOptions } from './browser.mjs';
+import { rounds, runCase } from './bench-runner.mjs';
+import { baseURL } from './browser.mjs';
 import { fixFrameTime } from './frame-clock.mjs';
 import { slider } from './lesson-timeline.mjs';
 
 const VIEWPORT = { width: 1440, height: 900 };
-const ROUNDS = 3;
+const ROUNDS = rounds(3);
 const FLOOR_GROUPS = 300;
 /** In multiples of the floor. */
 const PASSAGE_TARGET = 1.5;
@@ -99,32 +99,36 @@ async function timeFlag(browser, length) {
   return times;
 }
 
-const browser = await chromium.launch(launchOptions);
-const ratios = CASES.map(() => []);
-const clickRatios = [];
-for (let round = 0; round < ROUNDS; round++) {
-  const bare = await floor(browser, FLOOR_GROUPS, 1);
-  for (const [index, { name, address, start, frameMs }] of CASES.entries()) {
-    const page = await open(browser, address, frameMs);
-    await start(page);
-    const measured = await frames(browser, page);
-    await page.close();
-    line(name, measured);
-    ratios[index].push(at(measured.main, 0.95) / at(bare.main, 0.95));
-    if (start === toggleConsumer) clickRatios.push(at(measured.clicks, 0.5) / at(bare.main, 0.5));
+async function motion(browser) {
+  const ratios = CASES.map(() => []);
+  const clickRatios = [];
+  for (let round = 0; round < ROUNDS; round++) {
+    const bare = await floor(browser, FLOOR_GROUPS, 1);
+    for (const [index, { name, address, start, frameMs }] of CASES.entries()) {
+      const page = await open(browser, address, frameMs);
+      await start(page);
+      const measured = await frames(browser, page);
+      await page.close();
+      line(name, measured);
+      ratios[index].push(at(measured.main, 0.95) / at(bare.main, 0.95));
+      if (start === toggleConsumer) clickRatios.push(at(measured.clicks, 0.5) / at(bare.main, 0.5));
+    }
+  }
+
+  for (const [index, { name, judge }] of CASES.entries()) {
+    console.log(`${name.padEnd(26)} p95 ${medianAndRange(ratios[index])} times the floor; ${judge(at(ratios[index], 0.5))}`);
+  }
+  console.log(`${'click of a transition'.padEnd(26)} p50 ${medianAndRange(clickRatios)} times the floor`);
+}
+
+async function dragging(browser) {
+  const times = await slider(await open(browser, '#s=core-07-consumer-crash&b=4&view=focus')).evaluate(timeDrags);
+  console.log(`${'dragging'.padEnd(26)} p50 ${ms(at(times, 0.5))}, p95 ${ms(at(times, 0.95))}; target ${DRAG_TARGET_MS} ms: ${verdict(at(times, 0.95), DRAG_TARGET_MS)}`);
+
+  for (const length of QUEUE_LENGTHS) {
+    const moves = await timeFlag(browser, length);
+    console.log(`${`flag, ${length} messages`.padEnd(26)} p50 ${ms(at(moves, 0.5))}, p95 ${ms(at(moves, 0.95))}; target ${FLAG_TARGET_MS} ms: ${verdict(at(moves, 0.95), FLAG_TARGET_MS)}`);
   }
 }
 
-for (const [index, { name, judge }] of CASES.entries()) {
-  console.log(`${name.padEnd(26)} p95 ${medianAndRange(ratios[index])} times the floor; ${judge(at(ratios[index], 0.5))}`);
-}
-console.log(`${'click of a transition'.padEnd(26)} p50 ${medianAndRange(clickRatios)} times the floor`);
-
-const times = await slider(await open(browser, '#s=core-07-consumer-crash&b=4&view=focus')).evaluate(timeDrags);
-console.log(`${'dragging'.padEnd(26)} p50 ${ms(at(times, 0.5))}, p95 ${ms(at(times, 0.95))}; target ${DRAG_TARGET_MS} ms: ${verdict(at(times, 0.95), DRAG_TARGET_MS)}`);
-
-for (const length of QUEUE_LENGTHS) {
-  const moves = await timeFlag(browser, length);
-  console.log(`${`flag, ${length} messages`.padEnd(26)} p50 ${ms(at(moves, 0.5))}, p95 ${ms(at(moves, 0.95))}; target ${FLAG_TARGET_MS} ms: ${verdict(at(moves, 0.95), FLAG_TARGET_MS)}`);
-}
-await browser.close();
+await runCase({ motion, dragging });

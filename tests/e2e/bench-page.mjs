@@ -1,12 +1,13 @@
 // Measures the built page in Chromium, beside a floor measured in the same run: a bare page that
 // moves as many SVG groups and does nothing else. `cargo xtask bench` starts this.
 //
-// The floor is `?floor=300`, and a ratio is the median of three rounds. Most frames only move
+// The floor is `?floor=300`, and a ratio is the median of the rounds. Most frames only move
 // tokens; the 95th percentile is a frame that also renders the diagram. Steps and seeks include
 // the wait for the next frame, so their own main-thread time is listed separately.
-import { chromium } from '@playwright/test';
 import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf, stands, throttle, verdict, wide } from './bench-frames.mjs';
-import { baseURL, launchOptions } from './browser.mjs';
+import { rounds, runCase } from './bench-runner.mjs';
+import { baseURL } from './browser.mjs';
+import { sample } from './sampling.mjs';
 
 const large = { width: 2560, height: 1440 };
 
@@ -57,17 +58,17 @@ async function playing(browser, text, from, viewport, rate = 1, view = 'workbenc
 
 /** Floor and tokens in turns: a machine's speed changes from one minute to the next by more than they differ. */
 async function besideFloor(browser, rate) {
-  const rounds = { workbench: [], focus: [] };
-  for (let round = 0; round < 3; round += 1) {
+  const views = { workbench: [], focus: [] };
+  for (let round = 0; round < rounds(3); round += 1) {
     const bare = await floor(browser, 300, rate);
-    for (const [view, ratios] of Object.entries(rounds)) {
+    for (const [view, ratios] of Object.entries(views)) {
       const { page, measured, shown } = await playing(browser, tokens300, 6_000, wide, rate, view);
       await page.close();
       line(`${view}, ${shown} tokens`, measured);
       ratios.push([0.5, 0.95].map((share) => at(measured.main, share) / at(bare.main, share)));
     }
   }
-  for (const [view, ratios] of Object.entries(rounds)) {
+  for (const [view, ratios] of Object.entries(views)) {
     const summary = (index) => medianAndRange(ratios.map((ratio) => ratio[index]));
     console.log(`${view.padEnd(26)} times the floor: p50 ${summary(0)}, p95 ${summary(1)}${rate > 1 ? `, CPU throttled ${rate} times` : ''}`);
   }
@@ -81,7 +82,7 @@ const SERVED_P95_TARGET = 1.25;
 /** Plays the focus view in the release build and in the served build, in turns. */
 async function besideRelease(browser, servedURL) {
   const ratios = { 0.5: [], 0.95: [] };
-  for (let round = 0; round < 3; round += 1) {
+  for (let round = 0; round < rounds(3); round += 1) {
     const times = {};
     for (const [build, site] of Object.entries({ release: baseURL, served: servedURL })) {
       const { page, measured, shown } = await playing(browser, tokens300, 6_000, wide, 1, 'focus', site);
@@ -216,9 +217,7 @@ async function heap(browser) {
   console.log(`JavaScript heap            ${first.toFixed(1)} MiB after 10 s, ${(second - first).toFixed(2)} MiB more after 20 s`);
 }
 
-async function measureReleaseBuild(browser) {
-  await besideFloor(browser, 1);
-  await besideFloor(browser, 4);
+async function stepsAndSeeks(browser) {
   const wideRun = await playing(browser, lanes64(100_000, '30s'), 20_000, large);
   line('playing, 64 lanes', wideRun.measured);
   const { page } = wideRun;
@@ -236,16 +235,13 @@ async function measureReleaseBuild(browser) {
   await watchFrames(shorter);
   await seeks(browser, shorter, 0, SEEK_REFERENCE);
   await shorter.close();
-  await heap(browser);
 }
 
-const browser = await chromium.launch(launchOptions);
-try {
-  const servedURL = process.env.SERVED_URL;
-  await (servedURL ? besideRelease(browser, servedURL) : measureReleaseBuild(browser));
-} catch (error) {
-  console.error(`The page could not be measured: ${error.message}`);
-  process.exitCode = 1;
-} finally {
-  await browser.close();
-}
+await runCase({
+  async frames(browser) {
+    for (const rate of sample([1, 4], (rate) => rate === 1)) await besideFloor(browser, rate);
+  },
+  seek: stepsAndSeeks,
+  heap,
+  served: (browser) => besideRelease(browser, process.env.SERVED_URL),
+});

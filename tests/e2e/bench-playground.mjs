@@ -5,9 +5,10 @@
 // case fails on its median or on the reference of its 95th percentile, which varies by about a
 // third between runs, mostly with that of the floor.
 import { readFileSync, readdirSync } from 'node:fs';
-import { chromium } from '@playwright/test';
 import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
-import { baseURL, launchOptions } from './browser.mjs';
+import { rounds, runCase } from './bench-runner.mjs';
+import { baseURL } from './browser.mjs';
+import { sample } from './sampling.mjs';
 
 const VIEWPORT = { width: 1440, height: 900 };
 const STARTER = readFileSync(new URL('../../src/page/playground/starter.scn', import.meta.url), 'utf8');
@@ -43,7 +44,7 @@ run until 20m
 
 /**
  * The runs whose frames are measured, with the reference ratio of their 95th percentile. Each link
- * opens paused, and must keep moving for 10 s.
+ * opens paused, and must keep moving for 10 s. The first two are the sample.
  */
 const FRAME_CASES = [
   { name: '20 messages a second', reference: 0.87, address: link(STARTER + PLAYS['20 messages a second'](600), 6_000, 'playground') },
@@ -105,7 +106,7 @@ async function openAfter(browser, play, seconds) {
 
 async function frameRatios(browser, { name, reference, address, viewport = VIEWPORT }) {
   const ratios = { 0.5: [], 0.95: [] };
-  for (let round = 0; round < 3; round += 1) {
+  for (let round = 0; round < rounds(3); round += 1) {
     const bare = await floor(browser, 300, 1);
     const page = await pageOf(browser, viewport);
     await page.goto(new URL(address, baseURL).href);
@@ -153,7 +154,7 @@ const replay = (page) =>
 async function replays(browser, name, play) {
   const page = await openAfter(browser, play, REPLAYED_SECONDS);
   const times = [];
-  for (let round = 0; round < 9; round += 1) {
+  for (let round = 0; round < rounds(9); round += 1) {
     await page.waitForTimeout(500);
     times.push(await replay(page));
 
@@ -190,7 +191,7 @@ async function fixUnderTraffic(browser) {
   const source = `${STARTER.replace('in 2s', 'in 50ms')}${PLAYS['20 messages a second'](597)}at 30s c1 crashes\n`;
   const firsts = [];
   const replayed = [];
-  for (let round = 0; round < 5; round += 1) {
+  for (let round = 0; round < rounds(5); round += 1) {
     const page = await open(browser, link(source, 40_000, 'playground'));
     await stands(page);
 
@@ -237,7 +238,7 @@ const LUCKY_RUNS = {
 
 async function orderVerdict(browser, name, measure) {
   const times = [];
-  for (let round = 0; round < 5; round += 1) {
+  for (let round = 0; round < rounds(5); round += 1) {
     const { page, time } = await measure(browser);
     times.push(time);
     await page.close();
@@ -283,21 +284,23 @@ async function memory(browser, name, play) {
   report('memory after an hour', `wasm ${wasm} MiB, JavaScript ${script} MiB (${name})`);
 }
 
-const browser = await chromium.launch(launchOptions);
-try {
-  for (const frameCase of FRAME_CASES) await frameRatios(browser, frameCase);
-  await clickToMotion(browser);
-  await fixes(browser);
-  await fixUnderTraffic(browser);
-  await slider(browser);
-  for (const [name, measure] of Object.entries(LUCKY_RUNS)) await orderVerdict(browser, name, measure);
-  for (const [name, play] of Object.entries(PLAYS)) {
-    await replays(browser, name, play);
-    await memory(browser, name, play);
-  }
-} catch (error) {
-  console.error(`The playground could not be measured: ${error.message}`);
-  process.exitCode = 1;
-} finally {
-  await browser.close();
-}
+await runCase({
+  async traffic(browser) {
+    for (const frameCase of sample(FRAME_CASES, (_, index) => index < 2)) await frameRatios(browser, frameCase);
+  },
+  click: clickToMotion,
+  async 'fix-it'(browser) {
+    await fixes(browser);
+    await fixUnderTraffic(browser);
+  },
+  slider,
+  async 'order-verdict'(browser) {
+    for (const [name, measure] of Object.entries(LUCKY_RUNS)) await orderVerdict(browser, name, measure);
+  },
+  async replay(browser) {
+    for (const [name, play] of Object.entries(PLAYS)) await replays(browser, name, play);
+  },
+  async memory(browser) {
+    for (const [name, play] of Object.entries(PLAYS)) await memory(browser, name, play);
+  },
+});

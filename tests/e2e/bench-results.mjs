@@ -1,9 +1,9 @@
 // Measures how soon the Results view shows the first finding of a large run, against the time that
 // its worker needs for the run itself, and its longest task with many consumer groups.
 // `cargo xtask bench` starts this.
-import { chromium } from '@playwright/test';
 import { link, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
-import { baseURL, launchOptions } from './browser.mjs';
+import { rounds, runCase } from './bench-runner.mjs';
+import { baseURL } from './browser.mjs';
 
 /** Ten minutes at 300 messages a second, with a message group that falls behind. */
 const SOURCE = `topic orders FIFO 16 queues
@@ -70,12 +70,11 @@ async function measureGroups(browser, count) {
   console.log(`${`${count} consumer groups`.padEnd(26)} longest task ${ms(opening)}, ${ms(details)} for Details; ${target}`);
 }
 
-const browser = await chromium.launch(launchOptions);
-try {
+async function results(browser) {
   for (const count of [40, 400]) await measureGroups(browser, count);
 
   const ratios = [];
-  for (let round = 0; round < 3; round += 1) {
+  for (let round = 0; round < rounds(3); round += 1) {
     const page = await pageOf(browser, { width: 1440, height: 900 });
     await page.goto(new URL(link(SOURCE, 0), baseURL).href);
     await stands(page);
@@ -88,9 +87,6 @@ try {
     ratios.push(found / run);
   }
   console.log(`${'first finding'.padEnd(26)} times the run: ${medianAndRange(ratios)}`);
-} catch (error) {
-  console.error(`The Results view could not be measured: ${error.message}`);
-  process.exitCode = 1;
-} finally {
-  await browser.close();
 }
+
+await runCase({ results });

@@ -5,6 +5,7 @@ use std::{env, fs};
 
 use serde_json::{Value, json};
 
+use crate::process::Process;
 use crate::setup::permission;
 use crate::{Error, Result, paths};
 
@@ -49,6 +50,12 @@ pub(crate) fn for_specs(args: &[&str]) -> Result<Option<PathBuf>> {
         Some(shell) if !needs_window && env::var_os("CHROMIUM").is_none() => Ok(Some(shell)),
         _ => chromium(),
     }
+}
+
+/// Prepares a script of `tests/e2e` that opens the page at `url` in Chromium.
+pub(crate) fn script(name: &str, url: &str) -> Result<Process> {
+    let node = Process::new("node")?.args([format!("tests/e2e/{name}")]);
+    Ok(node.env("BASE_URL", url).env("CHROMIUM", chromium()?.unwrap_or_default()))
 }
 
 /// The browser named by `FIREFOX`, or an installed Firefox.

@@ -1,11 +1,11 @@
 //! Building the page with trunk, and reporting its size.
 
-use std::env;
 use std::path::PathBuf;
+use std::{env, fs};
 
 use crate::process::{Background, Process};
 use crate::setup::{splitter, wasm_opt};
-use crate::{Error, Result, paths, setup, trunk_hook};
+use crate::{Error, Result, paths, setup, stamp, trunk_hook};
 
 /// Compilation target of the page.
 pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
@@ -15,6 +15,9 @@ const SIZES_SCRIPT: &str = include_str!("sizes.mjs");
 
 /// The binary that `index.html` names.
 const BINARY: &str = "lockstep-page";
+
+/// What a page is made from, apart from its module.
+const PAGE_SOURCES: [&str; 5] = ["www", "examples", "index.html", "Trunk.toml", "xtask/src/site"];
 
 /// The arguments with which Cargo or trunk build a module that has to be split.
 const SPLIT_FEATURE: [&str; 2] = ["--features", "split"];
@@ -50,6 +53,11 @@ impl Profile {
         paths::target().join(TARGET).join(name)
     }
 
+    /// The page's module, as Cargo leaves it.
+    fn module(self) -> PathBuf {
+        self.modules_dir().join(format!("{BINARY}.wasm"))
+    }
+
     /// Output directory. A development build must not replace the release build in `dist/`.
     pub(crate) fn output_dir(self) -> PathBuf {
         match self {
@@ -64,7 +72,7 @@ impl Profile {
 pub(crate) fn build() -> Result {
     prepare(Profile::Release)?;
     page(Profile::Release)?;
-    print_sizes()?;
+    println!("\n{}", sizes()?);
     println!("\nThe directory dist/ can be hosted on any web server, under any path.");
     println!("The file dist/lockstep-offline.html needs no server. See docs/hosting.md.");
     Ok(())
@@ -110,6 +118,24 @@ pub(crate) fn page(profile: Profile) -> Result {
     Ok(())
 }
 
+/// Like [`page`] after set-up, but keeps the last such build if nothing has changed since.
+pub(crate) fn update_page(profile: Profile) -> Result {
+    prepare(profile)?;
+
+    // The output is listed because plain `trunk` may have replaced it.
+    let mut files = Vec::from(PAGE_SOURCES.map(|path| paths::root().join(path)));
+    files.extend([profile.module(), profile.output_dir()]);
+
+    let stamp = profile.modules_dir().join("page.stamp");
+    if stamp::is_current(&stamp, &files) {
+        println!("  ok {} is up to date", profile.output_dir().display());
+        return Ok(());
+    }
+
+    page(profile)?;
+    Ok(fs::write(stamp, "")?)
+}
+
 /// Prepares the command that [`page`] runs.
 pub(crate) fn page_command(profile: Profile) -> Result<Process> {
     let trunk = trunk("build", profile)?.args(["--dist".into(), profile.output_dir()]);
@@ -138,7 +164,7 @@ pub(crate) fn trunk(command: &str, profile: Profile) -> Result<Process> {
 
 /// Returns the module and the tools for `xtask/src/site/split.mjs`, as JSON.
 fn split_tools() -> Result<String> {
-    let module = Profile::Release.modules_dir().join(format!("{BINARY}.wasm"));
+    let module = Profile::Release.module();
     let wasm_opt = wasm_opt::command()?;
     let tools = serde_json::json!({
         "module": module.to_string_lossy(),
@@ -149,8 +175,8 @@ fn split_tools() -> Result<String> {
     Ok(tools.to_string())
 }
 
-/// Prints the raw and compressed size of the files in `dist/`.
-pub(crate) fn print_sizes() -> Result {
+/// Returns a table of the raw and compressed size of the files in `dist/`.
+pub(crate) fn sizes() -> Result<String> {
     let output = Process::new("node")?
         .args(["--input-type=module", "--eval", SIZES_SCRIPT])
         .args([paths::dist()])
@@ -158,8 +184,7 @@ pub(crate) fn print_sizes() -> Result {
     if !output.success || output.text.is_empty() {
         return Err(Error::from("cannot measure dist/: run `cargo xtask build`"));
     }
-    println!("\n{}", output.text);
-    Ok(())
+    Ok(output.text)
 }
 
 #[cfg(test)]

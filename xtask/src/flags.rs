@@ -135,11 +135,14 @@ xflags::xflags! {
             optional --spring
         }
         /// Benchmark the core, the command line and the page.
+        ///
+        /// Builds only what has changed, and ends with the targets that were missed. It fails only
+        /// if a limit is exceeded.
         cmd bench {
-            /// Only the command line: CPU time and peak memory at ten times the input.
-            optional --scaling
-            /// Only the frames of the build that `serve` serves, against the release build's.
-            optional --serve
+            /// Default: the headline cases, or all with --full.
+            repeated cases: String
+            /// Measure every input of a case in several rounds, instead of a sample once.
+            optional --full
             /// Only the native core, alternating with that of <commit>; prints the ratio.
             optional --against commit: String
         }

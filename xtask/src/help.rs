@@ -1,5 +1,6 @@
 //! The help. xflags generates one text for all commands, so this selects a part of it.
 
+use crate::bench;
 use crate::flags::Xtask;
 
 /// Returns the help of a command, or the list of commands if there is no such command.
@@ -11,7 +12,8 @@ pub(crate) fn text(command: &str) -> String {
     let mut list = String::from("Usage: cargo xtask COMMAND [OPTION...]\n\n");
     for (name, body) in all.split("\nxtask ").skip(1).filter_map(|part| part.split_once('\n')) {
         if name == command {
-            return format!("cargo xtask {name}\n{}", body.trim_end());
+            let help = format!("cargo xtask {name}\n{}", body.trim_end());
+            return if name == "bench" { format!("{help}\n\n{}", bench::list()) } else { help };
         }
         if let Some(summary) = body.lines().next().filter(|line| !line.is_empty()) {
             list += &format!("  {name:<12}{summary}\n");

@@ -17,9 +17,11 @@ mod package;
 mod paths;
 mod process;
 mod real_broker;
+mod recording;
 mod serve;
 mod setup;
 mod soak;
+mod stamp;
 mod static_server;
 mod suite;
 mod trunk_hook;
@@ -99,16 +101,14 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         XtaskCmd::LintJs(_) => return suite::lint_js(),
         XtaskCmd::Soak(flags) => return soak::soak(&flags),
         XtaskCmd::RealBroker(flags) => return real_broker::command(&flags),
-        XtaskCmd::Bench(flags) => match (flags.scaling, flags.serve, flags.against) {
-            (false, false, None) => bench::bench()?,
-            (true, false, None) => bench::scaling()?,
-            (false, true, None) => bench::serve_build()?,
-            (false, false, Some(commit)) => bench::compare(&commit)?,
-            _ => return Err(conflict()),
+        XtaskCmd::Bench(flags) => match &flags.against {
+            None => bench::bench(&flags)?,
+            Some(commit) if flags.cases.is_empty() && !flags.full => bench::compare(commit)?,
+            Some(_) => return Err(conflict()),
         },
         XtaskCmd::Pictures(flags) => return suite::pictures(&flags.names),
-        XtaskCmd::Filmstrip(flags) => bench::filmstrip(&flags)?,
-        XtaskCmd::Animation(_) => bench::animation()?,
+        XtaskCmd::Filmstrip(flags) => recording::filmstrip(&flags)?,
+        XtaskCmd::Animation(_) => recording::animation()?,
         XtaskCmd::Env(_) => setup::print_env()?,
         XtaskCmd::Help(flags) => println!("{}", help::text(&flags.command.unwrap_or_default())),
         XtaskCmd::TrunkHook(flags) => match flags.subcommand {

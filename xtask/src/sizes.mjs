@@ -39,7 +39,7 @@ for (const [name, suffixes, limitKib] of stages) {
   for (const file of files.filter((file) => suffixes.some((suffix) => file.endsWith(suffix)))) {
     measure(readFileSync(join(folder, file))).forEach((size, at) => (total[at] += size));
   }
-  const verdict = limitKib ? `  limit ${limitKib} ${total[2] <= limitKib * 1024 ? 'kept' : 'EXCEEDED'}` : '';
+  const verdict = limitKib ? `  limit ${limitKib} ${total[2] <= limitKib * 1024 ? 'met' : 'MISSED'}` : '';
   lines.push(row(name, total) + verdict);
 }
 console.log(['KiB         raw     gzip   brotli', ...lines].join('\n'));

@@ -1,11 +1,10 @@
-//! The part of `cargo xtask bench --scaling` that multiplies something other than the traffic.
+//! The growth of the commands' time with something other than the traffic.
 
 use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
-use super::scaling::{MAX_GROWTH, growth, measure_growth};
+use super::usage::{Cli, MAX_GROWTH, growth};
 use crate::{Error, Result};
 
 /// A quantity that is multiplied by ten.
@@ -37,22 +36,23 @@ const DIRECTIONS: [Direction; 7] = [
 ];
 
 /// Measures every direction, and describes those whose CPU time grows too fast.
-pub(super) fn measure_all(program: &Path, dir: &Path) -> Result<Vec<String>> {
-    println!("\nUser CPU time, in total and per event of the run");
+pub(super) fn measure(cli: &Cli) -> Result<Vec<String>> {
+    println!("User CPU time, in total and per event of the run");
     println!("{:<26}{:>29}{:>29}{:>8}{:>11}", "", "small", "ten times", "ratio", "per event");
     let mut missed = Vec::new();
     for direction in DIRECTIONS {
         let Direction { name, command, size, scenario } = direction;
         let sizes = [size, 10 * size];
-        let files = sizes.map(|size| dir.join(format!("{}-{size}.scn", name.replace(' ', "-"))));
+        let files =
+            sizes.map(|size| cli.dir.join(format!("{}-{size}.scn", name.replace(' ', "-"))));
         for (file, size) in files.iter().zip(sizes) {
             fs::write(file, scenario(size))?;
         }
 
-        let row = measure_growth(program, command, &files, &[])?;
+        let row = cli.measure_growth(command, &files, &[])?;
         let cell = |index: usize| -> Result<_> {
             let (size, seconds) = (sizes[index], row[index].user_seconds);
-            let micros = seconds * 1e6 / events(program, &files[index])?;
+            let micros = seconds * 1e6 / events(cli, &files[index])?;
             Ok((micros, format!("{size:>7}{seconds:>9.3} s{micros:>8.2} µs")))
         };
         let (small, large) = (cell(0)?, cell(1)?);
@@ -64,8 +64,8 @@ pub(super) fn measure_all(program: &Path, dir: &Path) -> Result<Vec<String>> {
 }
 
 /// Returns the number of events in the run of a scenario.
-fn events(program: &Path, file: &Path) -> Result<f64> {
-    let output = Command::new(program).args(["check", "--json"]).arg(file).output()?;
+fn events(cli: &Cli, file: &Path) -> Result<f64> {
+    let output = cli.command("check", file, &["--json"]).output()?;
     let report: Option<serde_json::Value> = serde_json::from_slice(&output.stdout).ok();
     let events = report.and_then(|report| report["files"][0]["result"]["events"].as_f64());
     events.ok_or_else(|| Error(format!("`lockstep check {}` gave no result", file.display())))

@@ -1,109 +1,133 @@
-//! Native and in-browser benchmarks, and the recording of the README animation.
+//! `cargo xtask bench`: native and in-browser benchmarks.
 
+mod cases;
+mod commands;
 mod compare;
 mod directions;
 mod project;
-mod scaling;
+mod usage;
 
+use std::env::consts::EXE_SUFFIX;
+use std::time::Instant;
+
+pub(crate) use cases::list;
+use cases::{Case, Method};
 pub(crate) use compare::compare;
-pub(crate) use scaling::scaling;
+use usage::Cli;
 
 use crate::build::Profile;
-use crate::flags::Filmstrip;
-use crate::process::Process;
+use crate::flags::Bench;
+use crate::process::{Output, Process, format_duration};
+use crate::suite::Scope;
 use crate::{Error, Result, browser, build, paths, setup, static_server};
 
-/// Runs the benchmarks sequentially, so that they do not compete for the CPU.
-pub(crate) fn bench() -> Result {
-    setup::for_browser_tests(Profile::Release)?;
-    println!("\n== core, native");
-    let native = Process::new("cargo")?
-        .args(["run", "--release", "-p", "lockstep-core", "--example", "bench"])
-        .run_streaming()?;
-    println!("\n== command line, release build");
-    let command_line = scaling();
-    println!("\n== core in Chromium, release build");
-    let is_built = build::page_command(Profile::Release)?.run_streaming()?.success;
-    let browser = is_built && browser_benchmarks()?;
-    build::print_sizes()?;
-    println!("\n== served build against the release build");
-    let served = compare_with_dist();
-    match (native.success, browser) {
-        (true, true) => command_line.and(served),
-        (false, _) => Err(Error::from("the native benchmark failed")),
-        (true, false) => Err(Error::from("the browser benchmark failed")),
-    }
-}
+/// The word with which a measurement marks a line that misses its target or limit.
+const MISSED: &str = "MISSED";
 
-/// Compares the frames of the build that `cargo xtask serve` serves with those of the release build.
-pub(crate) fn serve_build() -> Result {
-    setup::for_browser_tests(Profile::Release)?;
-    build::page(Profile::Release)?;
-    compare_with_dist()
-}
+/// Runs the cases sequentially, so that they do not compete for the CPU.
+pub(crate) fn bench(flags: &Bench) -> Result {
+    let cases = cases::select(&flags.cases, flags.full)?;
+    let started = Instant::now();
+    build_for(&cases)?;
+    let build_time = started.elapsed();
 
-/// Makes the served build, and compares its frames with those of the page in `dist/`.
-fn compare_with_dist() -> Result {
-    build::page(Profile::Served)?;
-    let script = browser_script(&static_server::start(paths::dist())?, "tests/e2e/bench-page.mjs")?;
-    let served = static_server::start(Profile::Served.output_dir())?;
-    let page = script.env("SERVED_URL", &served).run_streaming()?.success;
-    println!("\n== motion in the served build");
-    if run_browser_script(&served, "tests/e2e/bench-motion.mjs")? && page {
-        return Ok(());
-    }
-    Err(Error::from("the benchmark of the served build failed"))
-}
+    let mut missed = Vec::new();
+    let mut failed = Vec::new();
+    for case in cases {
+        println!("\n== {}: {}", case.name, case.subject);
+        let case_started = Instant::now();
+        let output = measure(case, Scope::of(flags.full)).unwrap_or_else(|error| {
+            println!("{error}");
+            Output { success: false, text: String::new() }
+        });
+        println!("-- {}: {}", case.name, format_duration(case_started.elapsed()));
 
-/// Records the README animation from the page in `dist/`.
-pub(crate) fn animation() -> Result {
-    setup::for_browser_tests(Profile::Release)?;
-    match run_browser_script(&static_server::start(paths::dist())?, "tests/e2e/animation.mjs")? {
-        true => Ok(()),
-        false => Err(Error::from("recording the animation failed")),
-    }
-}
-
-/// Saves the frames of a passage, from `dist/` or with `--dev` from a fresh development build.
-pub(crate) fn filmstrip(flags: &Filmstrip) -> Result {
-    let profile = if flags.dev { Profile::Dev } else { Profile::Release };
-    setup::for_browser_tests(profile)?;
-    if flags.dev {
-        build::page(profile)?;
+        let lines = output.text.lines().filter(|line| line.contains(MISSED));
+        missed.extend(lines.map(|line| format!("{:<15}{line}", case.name)));
+        if !output.success {
+            failed.push(case.name);
+        }
     }
 
-    let script =
-        browser_script(&static_server::start(profile.output_dir())?, "tests/e2e/filmstrip.mjs")?;
-    if !script.args(&flags.args).run_streaming()?.success {
-        return Err(Error::from("no filmstrip was saved; see `cargo xtask help filmstrip`"));
+    println!("\n== missed targets: {}", missed.len());
+    for line in missed {
+        println!("{line}");
+    }
+    let [total, building] = [started.elapsed(), build_time].map(format_duration);
+    println!("Finished in {total}, with {building} for the builds.");
+
+    if !failed.is_empty() {
+        return Err(Error(format!("over a limit, or not measured: {}", failed.join(", "))));
     }
     Ok(())
 }
 
-fn browser_benchmarks() -> Result<bool> {
-    let url = static_server::start(paths::dist())?;
-    let core = run_browser_script(&url, "tests/e2e/bench.mjs")?;
-    println!("\n== page in Chromium");
-    let page = run_browser_script(&url, "tests/e2e/bench-page.mjs")?;
-    println!("\n== playground in Chromium");
-    let playground = run_browser_script(&url, "tests/e2e/bench-playground.mjs")?;
-    println!("\n== motion in Chromium");
-    let motion = run_browser_script(&url, "tests/e2e/bench-motion.mjs")?;
-    println!("\n== Results in Chromium");
-    let results = run_browser_script(&url, "tests/e2e/bench-results.mjs")?;
-    println!("\n== loading in Chromium");
-    let loading = run_browser_script(&url, "tests/e2e/bench-loading.mjs")?;
-    println!("\n== long seeks in Chromium");
-    let seeks = run_browser_script(&url, "tests/e2e/bench-long-tasks.mjs")?;
-    Ok(core && page && playground && motion && results && loading && seeks)
+/// Brings the builds that the cases measure up to date.
+fn build_for(cases: &[&Case]) -> Result {
+    let mut programs = Vec::new();
+    let mut pages = Vec::new();
+    for case in cases {
+        match case.method {
+            Method::Engine => programs.extend(["--package=lockstep-core", "--example=bench"]),
+            Method::Cli(_) => programs.extend(["--package=lockstep-cli", "--bin=lockstep"]),
+            Method::Page(_) | Method::Sizes => pages.push(Profile::Release),
+            Method::Served => pages.extend([Profile::Release, Profile::Served]),
+        }
+    }
+
+    // One command, so that the two programs are linked in parallel.
+    if !programs.is_empty() {
+        let cargo = Process::new("cargo")?.args(["build", "--release"]).args(programs);
+        if !cargo.run_streaming()?.success {
+            return Err(Error::from("the native programs failed to build"));
+        }
+    }
+
+    for profile in [Profile::Release, Profile::Served] {
+        if pages.contains(&profile) {
+            setup::for_playwright()?;
+            build::update_page(profile)?;
+        }
+    }
+    Ok(())
 }
 
-/// Runs a Node.js script that drives the browser and returns whether it succeeded.
-fn run_browser_script(url: &str, script: &str) -> Result<bool> {
-    Ok(browser_script(url, script)?.run_streaming()?.success)
-}
+/// Prints a case's measurements, and returns at least the lines that miss a target.
+fn measure(case: &Case, scope: Scope) -> Result<Output> {
+    let serve = |profile: Profile| static_server::start(profile.output_dir());
+    let script = |file: &str, name: &str, url: &str| -> Result<Process> {
+        Ok(scope.configure(browser::script(file, url)?.args([name])))
+    };
+    let print = |success: bool, text: String| {
+        print!("{text}");
+        Ok(Output { success, text })
+    };
 
-fn browser_script(url: &str, script: &str) -> Result<Process> {
-    let chromium = browser::chromium()?.unwrap_or_default();
-    Ok(Process::new("node")?.args([script]).env("BASE_URL", url).env("CHROMIUM", chromium))
+    match case.method {
+        Method::Engine => {
+            let example = paths::target().join(format!("release/examples/bench{EXE_SUFFIX}"));
+            Process::new(example)?.run_streaming()
+        }
+        Method::Cli(measure) => {
+            let misses = measure(&Cli::new(scope)?)?;
+            print(
+                misses.is_empty(),
+                misses.iter().map(|miss| format!("{miss} {MISSED}\n")).collect(),
+            )
+        }
+        Method::Page(file) => script(file, case.name, &serve(Profile::Release)?)?.run_streaming(),
+        Method::Sizes => print(true, build::sizes()? + "\n"),
+        Method::Served => {
+            let served = serve(Profile::Served)?;
+            let comparison = script("bench-page.mjs", case.name, &serve(Profile::Release)?)?;
+
+            let mut output = comparison.env("SERVED_URL", &served).run_streaming()?;
+            for name in ["motion", "dragging"] {
+                let next = script("bench-motion.mjs", name, &served)?.run_streaming()?;
+                output.success &= next.success;
+                output.text += &next.text;
+            }
+            Ok(output)
+        }
+    }
 }

@@ -1,9 +1,9 @@
-//! The part of `cargo xtask bench --scaling` that imports a generated project.
+//! The import of a generated project.
 
 use std::fs;
 use std::path::Path;
 
-use super::scaling::{MAX_GROWTH, cell, growth, measure_growth};
+use super::usage::{Cli, MAX_GROWTH, cell, growth};
 use crate::Result;
 
 /// Numbers of files.
@@ -12,17 +12,17 @@ const FILES_PER_MODULE: u32 = 100;
 const MAX_BYTES: u64 = 2_000_000_000;
 
 /// Measures the import, and describes the targets that it misses.
-pub(super) fn measure_import(program: &Path, dir: &Path) -> Result<Vec<String>> {
-    let roots = SIZES.map(|size| dir.join(format!("project-{size}")));
+pub(super) fn measure(cli: &Cli) -> Result<Vec<String>> {
+    let roots = SIZES.map(|size| cli.dir.join(format!("project-{size}")));
     for (root, size) in roots.iter().zip(SIZES) {
         write_project(root, size)?;
     }
-    let row = measure_growth(program, "import", &roots, &["--review"])?;
+    let row = cli.measure_growth("import", &roots, &["--review"])?;
     for root in roots {
         fs::remove_dir_all(root)?;
     }
 
-    println!("\n{:<26}{:>18}{:>18}{:>8}", "files", SIZES[0], SIZES[1], "ratio");
+    println!("{:<26}{:>18}{:>18}{:>8}", "files", SIZES[0], SIZES[1], "ratio");
     println!("{:<26}{}{}{:>8.1}", "import", cell(row[0]), cell(row[1]), growth(row));
     let misses = [
         (growth(row) > MAX_GROWTH)

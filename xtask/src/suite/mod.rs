@@ -79,7 +79,7 @@ pub(crate) fn lint_js() -> Result<ExitCode> {
 /// `--full` turns sampling off. All other arguments go to Playwright.
 pub(crate) fn e2e(flags: &E2e) -> Result<ExitCode> {
     let args: Vec<&str> = flags.args.iter().map(String::as_str).collect();
-    let scope = if flags.full { Scope::Full } else { Scope::Sample };
+    let scope = Scope::of(flags.full);
     setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
     if flags.dev {

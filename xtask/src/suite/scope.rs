@@ -2,7 +2,7 @@
 
 use crate::process::Process;
 
-/// How many of their inputs the slow tests check.
+/// How many of their inputs tests and benchmarks use.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Scope {
     /// A fixed sample, unless the user has set `LOCKSTEP_WHOLE`.
@@ -12,6 +12,11 @@ pub(crate) enum Scope {
 }
 
 impl Scope {
+    /// Returns the scope for the option `--full`.
+    pub(crate) fn of(is_full: bool) -> Self {
+        if is_full { Self::Full } else { Self::Sample }
+    }
+
     /// Returns the Playwright arguments that select the browser tests of the whole suite.
     pub(super) fn playwright_filter(self) -> &'static [&'static str] {
         match self {
