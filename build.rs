@@ -1,4 +1,4 @@
-//! Sets the linker option for splitting, and lists the lesson files for tests that run without a
+//! Sets the page's linker options, and lists the lesson files for tests that run without a
 //! file system. It has no dependencies, because Cargo would compile them again for the host.
 
 use std::error::Error;
@@ -16,10 +16,16 @@ fn main() -> Result<(), Box<dyn Error>> {
     let lessons = Path::new(&env::var_os("LOCKSTEP_ROOT").unwrap_or_default()).join(LESSONS);
     println!("cargo::rerun-if-changed={}", lessons.display());
 
-    if env::var_os("CARGO_FEATURE_SPLIT").is_some() && env::var("TARGET")?.starts_with("wasm32") {
-        // The splitter finds the references between functions and data in the relocations.
-        println!("cargo::rustc-link-arg-bins=--emit-relocs");
+    if env::var("CARGO_PKG_NAME")? == "lockstep" && env::var("TARGET")?.starts_with("wasm32") {
+        // wasm-bindgen needs this section, also in a module without names.
+        println!("cargo::rustc-link-arg-bins=--keep-section=target_features");
+
+        if env::var_os("CARGO_FEATURE_SPLIT").is_some() {
+            // The splitter finds the references between functions and data in the relocations.
+            println!("cargo::rustc-link-arg-bins=--emit-relocs");
+        }
     }
+
     let mut files: Vec<_> =
         fs::read_dir(lessons)?.map(|e| e.map(|e| e.path())).collect::<Result<_, _>>()?;
     files.retain(|path| path.extension().is_some_and(|e| e == "scn"));
