@@ -52,15 +52,16 @@ xflags::xflags! {
         }
         /// Run the native tests and a browser journey for each feature.
         ///
-        /// Skips the native tests that are marked as slow. A failed step does not stop the
-        /// others. The last line gives the totals; the exit code is 0 only if nothing failed.
+        /// Checks a sample of each long sweep. A failed step does not stop the others. The last
+        /// line gives the totals; the exit code is 0 only if nothing failed.
         cmd test {
             /// Only rustfmt, native Clippy and native tests, without set-up.
             optional --quick
-            /// Only what CI runs afterwards: all lints, the slow native tests, javac, the wasm
+            /// Only what CI runs afterwards: the lints, the slow native tests, javac, the wasm
             /// and npm tests, and the release build in Chromium, Firefox and WebKitGTK.
             optional --rest
-            /// Both parts, without sampling and with the browser tests tagged @slow.
+            /// Both parts without sampling, the browser tests tagged @slow, rustdoc, and Clippy
+            /// on the packages outside the workspace.
             optional --full
         }
         /// Run browser tests against the existing dist/.

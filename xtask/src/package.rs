@@ -25,10 +25,10 @@ pub(crate) fn package() -> Result {
     Ok(())
 }
 
-/// Tests a development tarball against the command line. Both reuse the crates that the native and
-/// the wasm tests have compiled.
+/// Tests a development tarball against the command line. Both reuse the crates of the served page
+/// and of the native tests.
 pub(crate) fn test() -> Result<Output> {
-    let tarball = build(Profile::Dev)?;
+    let tarball = build(Profile::Served)?;
     // `cargo build` would select other features than the tests did, and recompile.
     run(Process::new("cargo")?.args(["test", "--workspace", "--test", "cli", "--no-run"]))?;
     let cli = paths::target().join("debug").join(format!("lockstep{}", env::consts::EXE_SUFFIX));
@@ -46,7 +46,7 @@ fn build(profile: Profile) -> Result<PathBuf> {
     let cargo = Process::new("cargo")?.args(["build", "--package", "lockstep-js"]);
     run(cargo.args(["--target", TARGET, "--profile", profile.cargo_name()]))?;
 
-    let output = paths::target().join(if profile == Profile::Dev { "dev-npm" } else { "npm" });
+    let output = paths::target().join(if profile == Profile::Release { "npm" } else { "dev-npm" });
     if output.exists() {
         fs::remove_dir_all(&output)?;
     }

@@ -2,6 +2,7 @@
 
 mod counts;
 mod java;
+mod native;
 mod report;
 mod scope;
 mod steps;
@@ -45,7 +46,7 @@ pub(crate) fn quick() -> Result<ExitCode> {
     let mut report = Report::default();
     report.step("formatting", steps::formatting);
     report.step("lints, native", steps::lints_native);
-    report.step("tests, native", || steps::native_tests(Scope::Sample));
+    report.step("tests, native", || native::tests(Scope::Sample));
     report.finish()
 }
 
@@ -53,9 +54,9 @@ pub(crate) fn quick() -> Result<ExitCode> {
 pub(crate) fn compat() -> Result<ExitCode> {
     setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
-    report.step("tests, native", steps::compat_native);
+    report.step("tests, native", native::compat_tests);
     report.step("npm package", steps::package_tests);
-    test_development_build(&mut report, Scope::Full, &["e2e/compat/"]);
+    test_development_build(&mut report, Profile::Served, Scope::Full, &["e2e/compat/"]);
     report.finish()
 }
 
@@ -83,7 +84,7 @@ pub(crate) fn e2e(flags: &E2e) -> Result<ExitCode> {
     setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
     if flags.dev {
-        test_development_build(&mut report, scope, &args);
+        test_development_build(&mut report, Profile::Dev, scope, &args);
     } else {
         report.step("browser tests", || steps::browser_tests(Profile::Release, scope, &args));
     }
@@ -106,7 +107,7 @@ fn main_tests(report: &mut Report, scope: Scope) {
         Ok(Counts::default())
     });
 
-    report.step("tests, native", || steps::native_tests(scope));
+    report.step("tests, native", || native::tests(scope));
     report.step("journeys, served page", || {
         page.ok_or(NO_TOOLS)?.wait(None)?;
         steps::journeys()
@@ -128,12 +129,14 @@ fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
 
     report.step("formatting", steps::formatting);
     report.step("lints, native", steps::lints_native);
-    report.step("documentation", steps::documentation);
-    report.step("lints, xtask/bindgen", steps::lints_bindgen);
-    report.step("lints, fuzz", steps::lints_fuzz);
+    if scope == Scope::Full {
+        report.step("documentation", steps::documentation);
+        report.step("lints, xtask/bindgen", steps::lints_bindgen);
+        report.step("lints, fuzz", steps::lints_fuzz);
+    }
     report.step("lints, JavaScript", with_tools(steps::lints_javascript));
     report.step("lints, wasm32", with_tools(steps::lints_wasm));
-    report.step("slow tests, native", || steps::slow_native_tests(scope));
+    report.step("slow tests, native", || native::slow_tests(scope));
     report.step("lints, Java", java::compile);
     report.step("wasm tests in Chromium", with_tools(steps::wasm_tests));
     report.step("npm package", with_tools(steps::package_tests));
@@ -144,9 +147,9 @@ fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
     Ok(())
 }
 
-fn test_development_build(report: &mut Report, scope: Scope, args: &[&str]) {
-    let is_built = report.step("development build", steps::development_build);
-    test_page(report, is_built, Profile::Dev, scope, args);
+fn test_development_build(report: &mut Report, profile: Profile, scope: Scope, args: &[&str]) {
+    let is_built = report.step("development build", || steps::development_build(profile));
+    test_page(report, is_built, profile, scope, args);
 }
 
 fn test_page(report: &mut Report, is_built: bool, profile: Profile, scope: Scope, args: &[&str]) {

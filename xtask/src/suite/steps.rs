@@ -8,10 +8,6 @@ use crate::build::{Profile, TARGET};
 use crate::process::{Background, Process};
 use crate::{Error, Result, browser, build, paths, serve, setup, static_server};
 
-/// Packages whose unit tests are short. Optimising their code a second time, for those tests, would
-/// take minutes and save seconds.
-const UNOPTIMISED_UNIT_TESTS: [&str; 3] = ["lockstep-sim", "lockstep-scenario", "lockstep-view"];
-
 /// Checks formatting with rustfmt.
 pub(super) fn formatting() -> Result<Counts> {
     let mut counts = cargo(&["fmt", "--all", "--check"], Runner::ExitStatus)?;
@@ -92,28 +88,6 @@ pub(super) fn lints_javascript() -> Result<Counts> {
     Ok(counts)
 }
 
-/// Runs the native tests and doctests. Plain `cargo test` is available everywhere and also
-/// runs test binaries with a custom harness.
-pub(super) fn native_tests(scope: Scope) -> Result<Counts> {
-    cargo_test_workspace(scope, &[])
-}
-
-/// Runs the native tests that are marked `#[ignore = "slow"]`, in the binaries of [`native_tests`].
-pub(super) fn slow_native_tests(scope: Scope) -> Result<Counts> {
-    cargo_test_workspace(scope, &["--tests", "--", "--ignored"])
-}
-
-fn cargo_test_workspace(scope: Scope, selection: &[&str]) -> Result<Counts> {
-    let test = |packages: &[&str]| {
-        let process = Process::new("cargo")?.args(["test", "--no-fail-fast"]).args(packages);
-        run(scope.configure(process.args(selection)), Runner::Libtest)
-    };
-    let each = |option| UNOPTIMISED_UNIT_TESTS.map(|package| [option, package]).concat();
-    let mut counts = test(&[vec!["--workspace"], each("--exclude")].concat())?;
-    counts += test(&[vec!["--profile", "dev"], each("--package")].concat())?;
-    Ok(counts)
-}
-
 /// Checks that the documentation builds without warnings.
 pub(super) fn documentation() -> Result<Counts> {
     let process = Process::new("cargo")?
@@ -126,8 +100,8 @@ pub(super) fn documentation() -> Result<Counts> {
 pub(super) fn wasm_tests() -> Result<Counts> {
     let process = Process::new("cargo")?
         .args(["test", "--package", "lockstep-tests", "--test", "wasm_suite", "--target", TARGET])
-        // The profile of the npm package's tests, so that the two share their crates.
-        .args(["--profile", Profile::Dev.cargo_name()])
+        // The page has compiled the engine in this profile.
+        .args(["--profile", Profile::Served.cargo_name()])
         // The conformance test prints its counts to the browser console.
         .args(["--", "--nocapture"])
         .env("CHROMEDRIVER", browser::chromedriver()?.unwrap_or_default())
@@ -143,24 +117,9 @@ pub(super) fn package_tests() -> Result<Counts> {
     Ok(Runner::Playwright.count(output.success, &output.text))
 }
 
-/// Runs the native tests of released scenario files, lessons and commands.
-pub(super) fn compat_native() -> Result<Counts> {
-    let selections: [&[&str]; 3] = [
-        &["lockstep-tests", "--test", "engine", "compat::"],
-        &["lockstep", "--lib", "released"],
-        &["lockstep-cli", "--test", "compat"],
-    ];
-
-    let mut counts = Counts::default();
-    for selection in selections {
-        counts += cargo(&[&["test", "--package"], selection].concat(), Runner::Libtest)?;
-    }
-    Ok(counts)
-}
-
-/// Makes a development build of the page.
-pub(super) fn development_build() -> Result<Counts> {
-    let output = build::page_command(Profile::Dev)?.run_streaming()?;
+/// Makes a build of the page that is not split.
+pub(super) fn development_build(profile: Profile) -> Result<Counts> {
+    let output = build::page_command(profile)?.run_streaming()?;
     reject_trunk_warnings(&output.text)?;
     Ok(Runner::ExitStatus.count(output.success, &output.text))
 }
@@ -226,7 +185,7 @@ fn cargo(args: &[&str], runner: Runner) -> Result<Counts> {
     run(Process::new("cargo")?.args(args), runner)
 }
 
-fn run(process: Process, runner: Runner) -> Result<Counts> {
+pub(super) fn run(process: Process, runner: Runner) -> Result<Counts> {
     let output = process.run_streaming()?;
     Ok(runner.count(output.success, &output.text))
 }
