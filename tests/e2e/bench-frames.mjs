@@ -4,8 +4,9 @@
 // and painting as well as script. They are processor time of that thread: what other programs take
 // away meanwhile is not counted.
 //
-// A ratio with a reference fails the benchmark if it exceeds it by more than half. The references
+// A ratio with a reference fails a full run if it exceeds it by more than half. The references
 // were measured on a 2.0 GHz Xeon.
+import { exceedLimit } from './bench-runner.mjs';
 import { baseURL } from './browser.mjs';
 
 const TRACED_MS = 5_000;
@@ -20,13 +21,13 @@ export const ms = (value) => `${value.toFixed(1)} ms`;
 export const verdict = (value, most) => (value <= most ? 'met' : 'MISSED');
 
 /**
- * Fails the benchmark if a ratio exceeds its reference by more than half, or was not measured.
+ * Fails a full run if a ratio exceeds its reference by more than half, or was not measured.
  * Returns the text for the report.
  */
 export function checkGrowth(ratio, reference) {
   const limit = reference * MAX_GROWTH;
   const isMet = ratio <= limit;
-  if (!isMet) process.exitCode = 1;
+  if (!isMet) exceedLimit();
 
   return `reference ${reference}, limit ${limit.toFixed(2)} ${verdict(ratio, limit)}`;
 }

@@ -5,7 +5,7 @@
 // tokens; the 95th percentile is a frame that also renders the diagram. Steps and seeks include
 // the wait for the next frame, so their own main-thread time is listed separately.
 import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf, stands, throttle, verdict, wide } from './bench-frames.mjs';
-import { rounds, runCase } from './bench-runner.mjs';
+import { exceedLimit, rounds, runCase } from './bench-runner.mjs';
 import { baseURL } from './browser.mjs';
 import { sample } from './sampling.mjs';
 
@@ -94,8 +94,8 @@ async function besideRelease(browser, servedURL) {
   }
   console.log(`${'served'.padEnd(26)} times the release build: p50 ${medianAndRange(ratios[0.5])}, p95 ${medianAndRange(ratios[0.95])}; target ${SERVED_P95_TARGET} ${verdict(at(ratios[0.95], 0.5), SERVED_P95_TARGET)}`);
   if (at(ratios[0.5], 0.5) > MAX_SERVED_RATIO) {
-    console.error(`The median frame takes more than ${MAX_SERVED_RATIO} times as long as in the release build.`);
-    process.exitCode = 1;
+    console.error(`The median frame takes more than ${MAX_SERVED_RATIO} times as long as in the release build: MISSED`);
+    exceedLimit();
   }
 }
 

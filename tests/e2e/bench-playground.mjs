@@ -6,7 +6,7 @@
 // third between runs, mostly with that of the floor.
 import { readFileSync, readdirSync } from 'node:fs';
 import { at, checkGrowth, floor, frames, line, link, medianAndRange, ms, pageOf, stands, verdict } from './bench-frames.mjs';
-import { rounds, runCase } from './bench-runner.mjs';
+import { exceedLimit, rounds, runCase } from './bench-runner.mjs';
 import { baseURL } from './browser.mjs';
 import { sample } from './sampling.mjs';
 
@@ -28,7 +28,7 @@ const FIX_TARGET_MS = 500;
 const TRAFFIC_FIX_TARGET_MS = 300;
 const VERDICT_TARGET_MS = 100;
 const SLIDER_TARGET_MS = 25;
-/** In multiples of the floor. A median above its limit fails the benchmark. */
+/** In multiples of the floor. A median above its limit fails a full run. */
 const MEDIAN_FRAME_LIMIT = 1.6;
 
 const BUSY_QUEUES = `topic orders 16 queues
@@ -123,7 +123,7 @@ async function frameRatios(browser, { name, reference, address, viewport = VIEWP
   const slow = at(ratios[0.95], 0.5);
   report(name, `times the floor: p50 ${medianAndRange(ratios[0.5])}; limit ${MEDIAN_FRAME_LIMIT} ${verdict(median, MEDIAN_FRAME_LIMIT)}`);
   report(name, `times the floor: p95 ${medianAndRange(ratios[0.95])}; ${checkGrowth(slow, reference)}`);
-  if (median > MEDIAN_FRAME_LIMIT) process.exitCode = 1;
+  if (median > MEDIAN_FRAME_LIMIT) exceedLimit();
 }
 
 async function clickToMotion(browser) {

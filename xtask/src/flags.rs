@@ -137,8 +137,8 @@ xflags::xflags! {
         }
         /// Benchmark the core, the command line and the page.
         ///
-        /// Builds only what has changed, and ends with the targets that were missed. It fails only
-        /// if a limit is exceeded.
+        /// Builds only what has changed, and ends with the targets that were missed. With --full,
+        /// it fails if a limit is exceeded.
         cmd bench {
             /// Default: the headline cases, or all with --full.
             repeated cases: String

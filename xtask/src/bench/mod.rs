@@ -111,7 +111,7 @@ fn measure(case: &Case, scope: Scope) -> Result<Output> {
         Method::Cli(measure) => {
             let misses = measure(&Cli::new(scope)?)?;
             print(
-                misses.is_empty(),
+                misses.is_empty() || scope == Scope::Sample,
                 misses.iter().map(|miss| format!("{miss} {MISSED}\n")).collect(),
             )
         }
