@@ -16,7 +16,7 @@ const SIZES_SCRIPT: &str = include_str!("sizes.mjs");
 /// The binary that `index.html` names.
 const BINARY: &str = "lockstep-page";
 
-/// What a page is made from, apart from its module.
+/// The inputs of a build of the page, other than its WebAssembly module.
 const PAGE_SOURCES: [&str; 5] = ["www", "examples", "index.html", "Trunk.toml", "xtask/src/site"];
 
 /// The arguments with which Cargo or trunk build a module that has to be split.
